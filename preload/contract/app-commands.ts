@@ -67,6 +67,7 @@ const declared = {
   'lab.example': { title: 'Open the example shop' },
   'lab.suggestions': { title: 'Things to try in the shop' },
   'lab.checkpoints': { title: 'Save, restore, export or import a checkpoint', needs: 'savedLabs' },
+  'lab.deleted': { title: 'Recently deleted' },
   'lab.addons': { title: 'Enable or disable add-ons' },
   'lab.traffic': { title: 'Send traffic' },
   'lab.notes': { title: 'Show what was not simulated' },
@@ -213,7 +214,7 @@ export const menus: Readonly<Record<string, readonly (readonly CommandId[])[]>> 
     ['view.reload', 'view.devTools'],
   ],
   Lab: [
-    ['lab.new', 'lab.manage', 'lab.addons', 'lab.restart', 'lab.reset'],
+    ['lab.new', 'lab.manage', 'lab.deleted', 'lab.addons', 'lab.restart', 'lab.reset'],
     ['lab.example', 'lab.suggestions'],
     ['lab.traffic', 'lab.notes', 'lab.exercise'],
     ['lab.connect', 'lab.copyNamespace', 'lab.disconnect'],

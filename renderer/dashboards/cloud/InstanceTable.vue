@@ -8,13 +8,12 @@ import Panel from '../../shared/design/Panel.vue'
 import { counted } from '../../../main/text/number.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
-import { call } from '../../shared/bridge/bridge.ts'
+import { wayBackInCluster } from '../../shared/stores/branches.ts'
+import { askFirst } from '../../shared/stores/confirmation.ts'
 
 defineProps<{ view: CloudView }>()
 const navigation = useNavigation()
 const toasts = useToasts()
-/** The instance whose termination awaits a confirming click. */
-const awaitingConfirmation = ref('')
 const chosen = ref('')
 
 const instanceColumns: readonly DataColumn<InstanceRow>[] = [
@@ -30,16 +29,16 @@ const instanceColumns: readonly DataColumn<InstanceRow>[] = [
   { title: 'Group', text: (row) => row.group || '–' },
 ]
 
-function terminate(): void {
-  if (awaitingConfirmation.value !== chosen.value) {
-    awaitingConfirmation.value = chosen.value
-    return
-  }
-  awaitingConfirmation.value = ''
-  const instance = chosen.value
-  call('faults.terminateInstance', { instance }).catch((error: unknown) =>
-    toasts.failure(`${instance} was not terminated`, error),
-  )
+async function terminate(instance: string): Promise<void> {
+  const confirmed = await askFirst({
+    title: 'Terminate the instance?',
+    action: 'Terminate',
+    text: `The cloud deletes instance \`${instance}\` with its disk. Its pods stop without a drain.`,
+    wayBack: wayBackInCluster(),
+  })
+  await confirmed
+    ?.call('faults.terminateInstance', { instance })
+    .catch((error: unknown) => toasts.failure(`${instance} was not terminated`, error))
 }
 </script>
 
@@ -54,9 +53,7 @@ function terminate(): void {
   >
     <template v-if="chosen" #tools
       ><button class="button" @click="navigation.selectObject(nodeReference(chosen))">Inspect node</button
-      ><button class="button" @click="terminate">
-        {{ awaitingConfirmation === chosen ? `Confirm termination of ${chosen}` : `Terminate ${chosen}` }}
-      </button></template
+      ><button class="button" @click="terminate(chosen)">Terminate {{ chosen }}…</button></template
     >
     <DataTable
       label="Instances"

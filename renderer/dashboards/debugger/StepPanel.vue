@@ -71,6 +71,7 @@ const stepKey = commandKeyText('time.stepHeld')
         :aria-disabled="!next || isStepping"
         :title="`Do one item of the queue (${stepKey})`"
         :aria-keyshortcuts="stepKey"
+        data-repeats
         @click="step"
       >
         <RedoDot :size="14" /> Step

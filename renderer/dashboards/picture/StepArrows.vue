@@ -13,12 +13,19 @@ defineEmits<{ previous: []; next: [] }>()
       :aria-label="`Previous ${noun}`"
       :title="`Previous ${noun}`"
       :aria-disabled="isAtStart"
+      data-repeats
       @click="$emit('previous')"
     >
       <ChevronLeft :size="16" />
     </button>
     <span class="second">{{ position }}</span>
-    <button class="icon-button" :aria-label="`Next ${noun}`" :title="`Next ${noun}`" @click="$emit('next')">
+    <button
+      class="icon-button"
+      :aria-label="`Next ${noun}`"
+      :title="`Next ${noun}`"
+      data-repeats
+      @click="$emit('next')"
+    >
       <ChevronRight :size="16" />
     </button>
   </span>

@@ -1,19 +1,20 @@
 <script setup lang="ts">
 import { computed, onBeforeUnmount, ref, watch } from 'vue'
-import { undoCheckpoint } from '../../../preload/contract/checkpoints.ts'
 import { asSentence } from '../../../preload/contract/letter-case.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
 import { overlay } from '../../shared/stores/overlay.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { vFocus } from '../../shared/design/v-focus.ts'
-import { freeName, nameInput } from '../../shell/labs/labs.ts'
+import { freeName, nameInput, restoreQuestion } from '../../shell/labs/labs.ts'
 import OverlayDialog from '../../shared/components/OverlayDialog.vue'
 import { useAction } from '../../shared/components/use-action.ts'
 import KubeconfigCommand from '../../shell/settings/KubeconfigCommand.vue'
 import GoBackDialog from './GoBackDialog.vue'
 import { keptAs, useBranches, type BranchDialog } from '../../shared/stores/branches.ts'
 import { hostHas, whyMissing } from '../../shared/bridge/host.ts'
+import ConfirmDialog from '../../shared/components/ConfirmDialog.vue'
+import { askFirst, waysBack, type Confirmed } from '../../shared/stores/confirmation.ts'
 
 const props = defineProps<{ dialog: BranchDialog }>()
 const branches = useBranches()
@@ -22,15 +23,15 @@ const { busy, error, run } = useAction()
 
 const titles = {
   keep: 'Keep the branch',
-  discard: 'Discard the branch?',
   kubeconfig: 'Use kubectl on the branch',
-  replace: 'Replace the branch?',
-  unscored: 'Branch without a score?',
   refused: 'Cannot branch from there',
   notGoneBack: 'Cannot go back there',
 }
 
 const close = (): void => (branches.dialog = undefined)
+/** An answer may have opened the next dialog. */
+const closeThis = (): void => void (branches.dialog === props.dialog && close())
+const wayBack = computed(() => (branches.branch?.ofReplay ? waysBack.none : waysBack.trash))
 overlay.value = 'branch'
 watch(overlay, (shown) => shown === 'branch' || close())
 onBeforeUnmount(() => {
@@ -59,42 +60,73 @@ function keep(open: boolean): void {
   })
 }
 
-function keepInLesson(): void {
-  void run(() => call('branch.keep', { name: '' }).then(branches.leaveView).then(close))
+function keepInLesson(confirmed: Confirmed): void {
+  confirmed.call('branch.keep', { name: '' }).then(branches.leaveView, reportFailure('The branch was not kept'))
 }
 
-function discard(): void {
-  void run(() => call('branch.discard', null).then(branches.leaveView).then(close))
+function discard(confirmed: Confirmed): void {
+  confirmed.call('branch.discard', null).then(branches.leaveView, reportFailure('The branch was not discarded'))
 }
 
-function restore(checkpoint: string): void {
-  void run(() => call('checkpoint.restore', { name: checkpoint }).then(close))
+async function restore(checkpoint: string): Promise<void> {
+  const confirmed = await askFirst(restoreQuestion(checkpoint))
+  if (confirmed) await run(() => confirmed.call('checkpoint.restore', { name: checkpoint }).then(close))
 }
 </script>
 
 <template>
-  <GoBackDialog v-if="dialog.type === 'goBack'" :target="dialog.target" />
+  <GoBackDialog v-if="dialog.type === 'goBack'" :target="dialog.target" @close="closeThis" />
+  <ConfirmDialog
+    v-else-if="dialog.type === 'discard'"
+    title="Discard the branch?"
+    action="Discard"
+    :way-back="wayBack"
+    @confirm="discard"
+    @close="closeThis"
+  >
+    <p>This deletes the branch's cluster and workspace. The original is not changed.</p>
+  </ConfirmDialog>
+  <ConfirmDialog
+    v-else-if="dialog.type === 'replace'"
+    title="Replace the branch?"
+    action="Replace"
+    :way-back="wayBack"
+    @confirm="(confirmed) => dialog.type === 'replace' && branches.create(dialog.request, confirmed)"
+    @close="closeThis"
+  >
+    <p>A lab has one branch at a time. The current one is discarded when the new one opens.</p>
+    <template v-if="!branches.branch?.ofReplay" #instead>
+      <button class="button" @click="branches.dialog = { type: 'keep' }">Keep it first…</button>
+    </template>
+  </ConfirmDialog>
+  <ConfirmDialog
+    v-else-if="dialog.type === 'keep' && branches.inLesson"
+    title="Keep the branch?"
+    action="Keep"
+    :way-back="wayBack"
+    @confirm="keepInLesson"
+    @close="closeThis"
+  >
+    <p>The lesson goes on in the branch, and the original is deleted.</p>
+  </ConfirmDialog>
+  <ConfirmDialog
+    v-else-if="dialog.type === 'unscored'"
+    title="Branch without a score?"
+    action="Branch"
+    @confirm="dialog.type === 'unscored' && branches.branchAt(dialog.target, true)"
+    @close="closeThis"
+  >
+    <p>This attempt at the incident will then be unscored, on both sides. Restart the lesson for a new score.</p>
+  </ConfirmDialog>
   <OverlayDialog v-else :title="titles[dialog.type]" :error="error">
     <template #description>
-      <template v-if="dialog.type === 'keep' && branches.inLesson">
-        The lesson goes on in the branch, and the original is deleted.
-      </template>
-      <template v-else-if="dialog.type === 'unscored'">
-        This attempt at the incident will then be unscored, on both sides. Restart the lesson for a new score.
-      </template>
-      <template v-else-if="dialog.type === 'notGoneBack'">
+      <template v-if="dialog.type === 'notGoneBack'">
         {{ asSentence(dialog.refusal.message) }} The lesson is as it was.
       </template>
       <template v-else-if="dialog.type === 'keep' && !hostHas('savedLabs')">{{ whyMissing('savedLabs') }}</template>
       <template v-else-if="dialog.type === 'keep'">
         Saves the branch's cluster and workspace as a lab, and closes the branch. As in any saved lab, containers
         restart when you open it; the timeline and traffic results are not saved.
-      </template>
-      <template v-else-if="dialog.type === 'discard'">
-        Permanently deletes the branch's cluster and workspace. The original is not changed.
-      </template>
-      <template v-else-if="dialog.type === 'replace'">
-        A lab has one branch at a time. The current one is discarded when the new one opens.
       </template>
       <template v-else-if="dialog.type === 'refused'">{{ asSentence(dialog.refusal.message) }}</template>
       <template v-else>
@@ -103,15 +135,7 @@ function restore(checkpoint: string): void {
       </template>
     </template>
 
-    <div v-if="dialog.type === 'keep' && branches.inLesson" class="row">
-      <button class="button" @click="close">Cancel</button>
-      <button class="button primary" :disabled="busy" @click="keepInLesson">Keep</button>
-    </div>
-    <div v-else-if="dialog.type === 'unscored'" class="row">
-      <button class="button" @click="close">Cancel</button>
-      <button class="button primary" @click="branches.branchAt(dialog.target, true)">Branch</button>
-    </div>
-    <div v-else-if="dialog.type === 'keep' && !hostHas('savedLabs')" class="row">
+    <div v-if="dialog.type === 'keep' && !hostHas('savedLabs')" class="row">
       <button class="button" @click="close">OK</button>
     </div>
     <form
@@ -131,23 +155,7 @@ function restore(checkpoint: string): void {
         Keep and open
       </button>
     </form>
-    <div v-else-if="dialog.type === 'discard'" class="row">
-      <button class="button" @click="close">Cancel</button>
-      <button class="button danger" :disabled="busy" @click="discard">Discard</button>
-    </div>
-    <div v-else-if="dialog.type === 'replace'" class="row">
-      <button class="button" @click="close">Cancel</button>
-      <button v-if="!branches.branch?.ofReplay" class="button" @click="branches.dialog = { type: 'keep' }">
-        Keep it first…
-      </button>
-      <button class="button danger" @click="branches.create(dialog.request)">Replace</button>
-    </div>
     <template v-else-if="dialog.type === 'refused' || dialog.type === 'notGoneBack'">
-      <p v-if="dialog.refusal.checkpoint">
-        Restoring restarts this lab with the checkpoint's cluster and workspace. The present state is kept as “{{
-          undoCheckpoint
-        }}”.
-      </p>
       <div class="row">
         <button class="button" @click="close">OK</button>
         <button
@@ -157,7 +165,7 @@ function restore(checkpoint: string): void {
           :disabled="busy"
           @click="restore(dialog.refusal.checkpoint)"
         >
-          Restore “{{ dialog.refusal.checkpoint }}”
+          Restore “{{ dialog.refusal.checkpoint }}”…
         </button>
       </div>
     </template>

@@ -2,16 +2,18 @@
 import { computed, ref, shallowRef, watch } from 'vue'
 import type { TypedCommand } from '../../../preload/contract/moment.ts'
 import { call } from '../../shared/bridge/bridge.ts'
-import OverlayDialog from '../../shared/components/OverlayDialog.vue'
+import ConfirmDialog from '../../shared/components/ConfirmDialog.vue'
 import { useAction } from '../../shared/components/use-action.ts'
 import { clockText } from '../../../main/text/time.ts'
 import { vFocus } from '../../shared/design/v-focus.ts'
 import { useBranches, type BranchTarget } from '../../shared/stores/branches.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
+import { waysBack } from '../../shared/stores/confirmation.ts'
 import { goBackChoices } from './go-back-choices.ts'
 
 /** Without `target`, the learner chooses among their commands. */
 const props = defineProps<{ target?: BranchTarget }>()
+defineEmits<{ close: [] }>()
 const branches = useBranches()
 const { error, run } = useAction()
 
@@ -30,49 +32,48 @@ const title = computed(() =>
 </script>
 
 <template>
-  <OverlayDialog :title="title" :error="error">
-    <template #description>
+  <ConfirmDialog
+    :title="title"
+    action="Go back"
+    :way-back="waysBack.trash"
+    :disabled="!chosen"
+    @confirm="(confirmed) => chosen && branches.goBack(chosen, confirmed)"
+    @close="$emit('close')"
+  >
+    <p>
       The cluster, its files, the page and its checks return to that moment. What you did since is discarded, and the
       terminals start anew. Your hints, time and recorded progress stay.
+    </p>
+    <div v-if="choices?.length" class="choices" role="radiogroup" aria-label="Your commands, newest first">
+      <label v-for="(choice, at) in choices" :key="at" :title="choice.text">
+        <input v-if="at === lastChange" v-model="index" v-focus type="radio" name="command" :value="at" />
+        <input v-else v-model="index" type="radio" name="command" :value="at" />
+        <span class="fact clip" :class="{ third: !choice.mayHaveChanged }">{{ choice.text }}</span>
+        <span class="second">{{ choice.where }} · {{ clockText(choice.time) }}</span>
+      </label>
+    </div>
+    <p v-else-if="choices">You have run no command since this cluster started.</p>
+    <p v-if="!target" class="second">For any other moment, drag the timeline and choose Go back to here.</p>
+    <p v-if="branches.costsScore" class="unscored" role="alert">
+      This attempt at the incident will then be unscored. Restart the lesson for a new score.
+    </p>
+    <p v-if="error" class="error selectable" role="alert">{{ error }}</p>
+    <template #instead>
+      <button
+        class="button"
+        title="Keeps the present cluster too, to compare the two"
+        :disabled="!chosen"
+        @click="chosen && branches.branchAt(chosen, true)"
+      >
+        Branch instead
+      </button>
     </template>
-    <form @submit.prevent="chosen && branches.goBack(chosen)">
-      <div v-if="choices?.length" class="choices" role="radiogroup" aria-label="Your commands, newest first">
-        <label v-for="(choice, at) in choices" :key="at" :title="choice.text">
-          <input v-if="at === lastChange" v-model="index" v-focus type="radio" name="command" :value="at" />
-          <input v-else v-model="index" type="radio" name="command" :value="at" />
-          <span class="fact clip" :class="{ third: !choice.mayHaveChanged }">{{ choice.text }}</span>
-          <span class="second">{{ choice.where }} · {{ clockText(choice.time) }}</span>
-        </label>
-      </div>
-      <p v-else-if="choices">You have run no command since this cluster started.</p>
-      <p v-if="!target" class="second">For any other moment, drag the timeline and choose Go back to here.</p>
-      <p v-if="branches.costsScore" class="unscored" role="alert">
-        This attempt at the incident will then be unscored. Restart the lesson for a new score.
-      </p>
-      <div class="row">
-        <button type="button" class="button" @click="branches.dialog = undefined">Cancel</button>
-        <button
-          type="button"
-          class="button"
-          title="Keeps the present cluster too, to compare the two"
-          :disabled="!chosen"
-          @click="chosen && branches.branchAt(chosen, true)"
-        >
-          Branch instead
-        </button>
-        <button v-if="target" v-focus class="button primary">Go back</button>
-        <button v-else class="button primary" :disabled="!chosen">Go back</button>
-      </div>
-    </form>
-  </OverlayDialog>
+  </ConfirmDialog>
 </template>
 
 <style scoped>
-form {
-  display: flex;
-  flex-direction: column;
-  gap: var(--space-3);
-  min-height: 0;
+.error {
+  color: var(--danger);
 }
 .choices {
   max-height: 280px;
@@ -81,6 +82,7 @@ form {
   overflow: auto;
 }
 .choices label {
+  display: grid;
   grid-template-columns: auto minmax(0, 1fr) auto;
   align-items: center;
   gap: var(--space-2);

@@ -8,6 +8,7 @@ import { secretsWarning } from '../../../preload/contract/replay-file.ts'
 import Panel from '../../shared/design/Panel.vue'
 import { counted, countText } from '../../../main/text/number.ts'
 import { useBranches } from '../../shared/stores/branches.ts'
+import { askFirst } from '../../shared/stores/confirmation.ts'
 import { findingsOf, leadOf } from './cells.ts'
 import FixPanel from './FixPanel.vue'
 import { openReplay, saveReplay } from './replay-actions.ts'
@@ -20,17 +21,15 @@ const findings = computed(() => findingsOf(cell.value, props.result.report))
 const findingIndex = ref(0)
 const finding = computed(() => findings.value[findingIndex.value])
 const choice = computed(() => ({ result: props.result.id, cell: props.index, finding: finding.value?.id }))
-const warning = computed(() => secretsWarning(props.result.secrets))
-const confirming = ref(false)
-watch(cell, () => ((findingIndex.value = 0), (confirming.value = false)))
+watch(cell, () => (findingIndex.value = 0))
 
 function open(): void {
   if (finding.value || cell.value.replay) openReplay(choice.value)
 }
 
-function save(): void {
-  confirming.value = warning.value !== undefined && !confirming.value
-  if (!confirming.value) saveReplay(choice.value)
+async function save(): Promise<void> {
+  const [chosen, text] = [choice.value, secretsWarning(props.result.secrets)]
+  if (!text || (await askFirst({ title: 'Save the replay?', action: 'Save with Secrets', text }))) saveReplay(chosen)
 }
 defineExpose({ open })
 </script>
@@ -49,15 +48,12 @@ defineExpose({ open })
         </option>
       </select>
       <template v-if="finding || cell.replay">
-        <button class="button" :class="{ danger: confirming }" @click="save">
-          {{ confirming ? 'Save with Secrets' : 'Save replay…' }}
-        </button>
+        <button class="button" @click="save">Save replay…</button>
         <button v-if="branches.allowsReplays" class="button primary" @click="open">
           <Play :size="11" fill="currentColor" aria-hidden="true" />Open replay
         </button>
       </template>
     </template>
-    <p v-if="confirming" class="warning" role="alert">{{ warning }}</p>
     <div class="columns" :class="{ two: finding?.fix }" tabindex="0" role="group" aria-label="Details">
       <div class="text selectable">
         <template v-if="finding">
@@ -145,9 +141,5 @@ ol {
 }
 select {
   max-width: 320px;
-}
-.warning {
-  padding: var(--space-2) var(--space-3);
-  background: color-mix(in srgb, var(--warning) 14%, var(--depth-1));
 }
 </style>

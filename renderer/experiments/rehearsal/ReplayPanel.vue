@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, watch } from 'vue'
 import { asSentence } from '../../../preload/contract/letter-case.ts'
 import { scenarioTitles } from '../../../preload/contract/rehearsal.ts'
 import { call } from '../../shared/bridge/bridge.ts'
@@ -12,6 +12,7 @@ import { useTime } from '../../shared/stores/time.ts'
 import { useTraffic } from '../traffic/store.ts'
 import { arrangedReplay, dismissedReplay } from './memory.ts'
 import { useReplay } from '../../shared/stores/replay.ts'
+import { askFirst, waysBack } from '../../shared/stores/confirmation.ts'
 
 const store = useReplay()
 const branches = useBranches()
@@ -24,7 +25,6 @@ const traffic = useTraffic()
 const replay = computed(() => (branches.allowsReplays && !branches.branch?.shown ? store.replay : undefined))
 const isAtMoment = computed(() => time.paused && time.present <= (replay.value?.moment.time ?? 0))
 const warning = computed(() => [replay.value?.moment.difference, replay.value?.warning].join(' ').trim())
-const confirming = ref(false)
 
 watch(
   () => replay.value?.shown && replay.value.id,
@@ -62,11 +62,17 @@ function show(shown: boolean): void {
   call('replay.show', { shown }).catch(reportFailure('The lab was not shown'))
 }
 
-function close(): void {
-  confirming.value = replay.value?.branched === true && !confirming.value
-  if (confirming.value) return
+async function close(): Promise<void> {
+  const question = {
+    title: 'Close the replay with its branch?',
+    action: 'Close',
+    text: 'You can open the replay again. Its branch is deleted, with what you did there.',
+    wayBack: waysBack.none,
+  }
+  const confirmed = replay.value?.branched ? await askFirst(question) : { call }
+  if (!confirmed) return
   if (replay.value?.shown) navigation.go('rehearse')
-  call('replay.close', null).catch(reportFailure('The replay was not closed'))
+  await confirmed.call('replay.close', null).catch(reportFailure('The replay was not closed'))
 }
 
 const cancel = (): void => void call('replay.cancel', null).catch(reportFailure('The replay was not cancelled'))
@@ -99,15 +105,7 @@ const cancel = (): void => void call('replay.cancel', null).catch(reportFailure(
         <button v-if="replay.shown && time.paused" class="button" title="Resume (Space)" @click="time.toggle()">
           Play
         </button>
-        <button
-          class="button"
-          :class="{ danger: confirming }"
-          title="Discard the replay"
-          @click="close"
-          @blur="confirming = false"
-        >
-          {{ confirming ? 'Close with its branch' : 'Close' }}
-        </button>
+        <button class="button" title="Discard the replay" @click="close">Close</button>
       </div>
       <p :title="replay.finding?.cause">
         <strong>{{ scenarioTitles[replay.scenario] }}:</strong> {{ replay.workload.kind }}

@@ -5,6 +5,7 @@ import { curricula, type CandidatePlan } from '../../../preload/contract/study.t
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { randomSeed } from '../../shared/stores/seed.ts'
 import ConfirmDialog from '../../shared/components/ConfirmDialog.vue'
+import { waysBack, type Confirmed } from '../../shared/stores/confirmation.ts'
 import ExamReview from './ExamReview.vue'
 import { useExam } from './store.ts'
 import { harmRule, minutesText, momentText, unfinishedText } from './text.ts'
@@ -30,7 +31,7 @@ const start = () =>
     seed: seed.value || randomSeed(),
     preferUnseen: !seed.value,
   })
-const discard = (id: string) => exam.discard(id).then(refresh)
+const discard = (id: string, confirmed: Confirmed) => exam.discard(id, confirmed).then(refresh)
 </script>
 
 <template>
@@ -85,7 +86,12 @@ const discard = (id: string) => exam.discard(id).then(refresh)
             {{ each.title }} <span class="second detail">{{ unfinishedText(each) }}</span>
           </p>
           <button class="button" :aria-label="`Resume ${each.title}`" @click="exam.resume(each.id)">Resume</button>
-          <ConfirmDialog title="Delete this exam?" action="Delete" danger @confirm="discard(each.id)">
+          <ConfirmDialog
+            title="Delete this exam?"
+            action="Delete"
+            :way-back="waysBack.trash"
+            @confirm="discard(each.id, $event)"
+          >
             <template #trigger><button class="button" :aria-label="`Delete ${each.title}`">Delete</button></template>
             <p>{{ each.title }} is deleted with your work and notes, and is not graded.</p>
           </ConfirmDialog>

@@ -56,8 +56,15 @@ async function show(next: number | undefined): Promise<void> {
     <template v-else-if="review && task">
       <div class="actions">
         <button class="button" @click="show(undefined)">All tasks</button>
-        <button class="button" :disabled="task.number === 1" @click="show(task.number - 1)">Previous</button>
-        <button class="button" :disabled="task.number === review.tasks.length" @click="show(task.number + 1)">
+        <button class="button" :disabled="task.number === 1" data-repeats @click="show(task.number - 1)">
+          Previous
+        </button>
+        <button
+          class="button"
+          :disabled="task.number === review.tasks.length"
+          data-repeats
+          @click="show(task.number + 1)"
+        >
           Next
         </button>
         <button class="button primary" @click="exam.retry(id, task.number)">Retry this one</button>

@@ -4,6 +4,7 @@ import { computed, ref } from 'vue'
 import type { ExamSession } from '../../../preload/contract/exam.ts'
 import LessonText from '../lesson-text/LessonText.vue'
 import ConfirmDialog from '../../shared/components/ConfirmDialog.vue'
+import { waysBack } from '../../shared/stores/confirmation.ts'
 import { useExam } from './store.ts'
 import { harmRule, percentText } from './text.ts'
 
@@ -38,7 +39,12 @@ async function skipMinute(): Promise<void> {
   </div>
   <slot />
   <div class="actions">
-    <ConfirmDialog :title="`Reset task ${task.number}?`" action="Reset" danger @confirm="exam.resetTask()">
+    <ConfirmDialog
+      :title="`Reset task ${task.number}?`"
+      action="Reset"
+      :way-back="waysBack.trash"
+      @confirm="exam.resetTask"
+    >
       <template #trigger>
         <button
           class="icon-button"
@@ -56,12 +62,20 @@ async function skipMinute(): Promise<void> {
       title="Run the cluster's clock ahead. It costs no exam time."
       :disabled="!exam.taskReady"
       :aria-busy="skipping"
+      data-repeats
       @click="skipMinute"
     >
       <FastForward :size="13" aria-hidden="true" />{{ skipping ? 'Skipping…' : 'Skip 1 minute' }}
     </button>
-    <button class="button" :disabled="task.number === 1" @click="emit('open', task.number - 1)">Previous</button>
-    <button class="button" :disabled="task.number === session.tasks.length" @click="emit('open', task.number + 1)">
+    <button class="button" :disabled="task.number === 1" data-repeats @click="emit('open', task.number - 1)">
+      Previous
+    </button>
+    <button
+      class="button"
+      :disabled="task.number === session.tasks.length"
+      data-repeats
+      @click="emit('open', task.number + 1)"
+    >
       Next
     </button>
   </div>

@@ -4,6 +4,7 @@ import type { ExamOptions, ExamSession } from '../../../preload/contract/exam.ts
 import { reportFailure } from '../../shared/stores/report-failure.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { useLatest } from '../../shared/bridge/stream.ts'
+import type { Confirmed } from '../../shared/stores/confirmation.ts'
 import { saveNotes } from './notes.ts'
 
 /**
@@ -30,11 +31,13 @@ export const useExam = defineStore('exam', () => {
     taskReady: computed(() => state.value?.phase === 'ready'),
     start: (options: ExamOptions) => attempt('The exam did not start', () => call('exam.start', options)),
     resume: (id: string) => attempt('The exam did not resume', () => call('exam.resume', { id })),
-    discard: (id: string) => attempt('The exam was not deleted', () => call('exam.discard', { id })),
+    discard: (id: string, confirmed: Confirmed) =>
+      attempt('The exam was not deleted', () => confirmed.call('exam.discard', { id })),
     open: (number: number) => attempt('The task did not open', () => call('exam.open', { number })),
     flag: (number: number, flagged: boolean) =>
       attempt('The flag did not change', () => call('exam.flag', { number, flagged })),
-    resetTask: () => attempt('The task was not reset', () => call('exam.resetTask', null)),
+    resetTask: (confirmed: Confirmed) =>
+      attempt('The task was not reset', () => confirmed.call('exam.resetTask', null)),
     skipMinute: () => attempt('The clock did not advance', () => call('exam.skipTime', { seconds: 60 })),
     finish: () => attempt('The exam did not end', () => call('exam.finish', null)),
     isLeaving: computed(() => isLeaving.value),

@@ -11,6 +11,7 @@ import { useBranches } from '../../shared/stores/branches.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { usePanel } from '../../shared/stores/panel.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
+import { waysBack, type Confirmed } from '../../shared/stores/confirmation.ts'
 import { perform } from './perform.ts'
 import { useShopState } from './shop-state.ts'
 import { suggestions, type Action, type Suggestion } from './suggestions.ts'
@@ -37,9 +38,10 @@ function press(each: Suggestion): void {
 const editedFiles = shallowRef<readonly string[]>()
 const notPutBack = reportFailure('The shop was not put back')
 const ask = (): void => void call('example.editedFiles', null).then((files) => (editedFiles.value = files), notPutBack)
-function putBack(): void {
-  call('example.restoreFiles', null)
-    .then(() => call('lab.reset', null))
+function putBack(confirmed: Confirmed): void {
+  confirmed
+    .call('example.restoreFiles', null)
+    .then(() => confirmed.call('lab.reset', null))
     .catch(notPutBack)
 }
 </script>
@@ -91,7 +93,7 @@ function putBack(): void {
       v-if="editedFiles"
       title="Put the shop back?"
       action="Put it back"
-      danger
+      :way-back="lab.state?.ephemeral ? waysBack.none : waysBack.trash"
       @confirm="putBack"
       @close="editedFiles = undefined"
     >

@@ -18,11 +18,10 @@ const steps: Readonly<Record<MakingStep, string>> = {
 }
 const root = useTemplateRef('root')
 const isSaved = ref(false)
-const isConfirming = ref(false)
 watch(
   () => props.state.phase,
   () => {
-    isSaved.value = isConfirming.value = false
+    isSaved.value = false
     // The button that has the focus is about to go.
     if (root.value?.contains(document.activeElement)) root.value.focus()
   },
@@ -40,24 +39,16 @@ watch(
 
 const propose = () => call('exercise.propose', null).catch(reportFailure('No checks were proposed'))
 const resume = () => call('exercise.resume', null).catch(reportFailure('The repair did not resume'))
-
-function close(): void {
-  if (isSaved.value || isConfirming.value) void exercise.discard()
-  else isConfirming.value = true
-}
 </script>
 
 <template>
   <section ref="root" class="panel-part exercise" tabindex="-1" aria-label="Make an exercise">
     <header>
       <h2>Make an exercise</h2>
-      <button class="icon-button" aria-label="Close the exercise" title="Close" @click="close"><X :size="16" /></button>
+      <button class="icon-button" aria-label="Close the exercise" title="Close" @click="exercise.discard(isSaved)">
+        <X :size="16" />
+      </button>
     </header>
-    <div v-if="isConfirming" class="confirm" role="alert">
-      <p>Discard the marked start?</p>
-      <button class="button danger" @click="exercise.discard()">Discard</button>
-      <button class="button" @click="isConfirming = false">Cancel</button>
-    </div>
     <ExerciseForm v-if="state.phase === 'ready'" :proposal="state.proposal" @back="resume" @saved="isSaved = true" />
     <template v-else-if="state.phase === 'repairing'">
       <div class="content" tabindex="0">
@@ -111,7 +102,7 @@ function close(): void {
   outline: none;
   overflow-wrap: anywhere;
 }
-.exercise :is(header, footer, .confirm) {
+.exercise :is(header, footer) {
   display: flex;
   flex: none;
   align-items: center;
@@ -130,12 +121,6 @@ function close(): void {
   flex-wrap: wrap;
   padding-block: var(--space-3);
   border-top: 1px solid var(--hairline);
-}
-.exercise .confirm {
-  background: var(--depth-2);
-}
-.exercise .confirm p {
-  flex: 1;
 }
 .exercise .content {
   display: grid;

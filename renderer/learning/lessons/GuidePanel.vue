@@ -8,6 +8,8 @@ import Splitter from '../../shared/design/Splitter.vue'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { useQuiz } from '../../shared/stores/quiz.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
+import { call } from '../../shared/bridge/bridge.ts'
+import { reportFailure } from '../../shared/stores/report-failure.ts'
 import LessonText from '../lesson-text/LessonText.vue'
 import { useLessonLayout } from './layout.ts'
 import LessonFinish from './LessonFinish.vue'
@@ -43,7 +45,7 @@ async function explore(): Promise<void> {
   const { id, pageIndex } = props.state
   await lesson.close()
   // Otherwise the next launch would offer to continue a guide that was never begun.
-  if (pageIndex === 0) await lesson.discard(id)
+  if (pageIndex === 0) await call('lesson.discard', { id }).catch(reportFailure('The guide was not discarded'))
 }
 </script>
 
@@ -91,6 +93,7 @@ async function explore(): Promise<void> {
         v-if="state.pageIndex > 0"
         class="button"
         :aria-disabled="!ready"
+        data-repeats
         @click="ready && lesson.goTo(state.pageIndex - 1)"
       >
         Back
@@ -99,6 +102,7 @@ async function explore(): Promise<void> {
         v-if="!isLast"
         class="button primary"
         :aria-disabled="!ready"
+        data-repeats
         @click="ready && lesson.goTo(state.pageIndex + 1)"
       >
         Next

@@ -67,19 +67,11 @@ const suggestsUndo = computed(() => {
   return !isSpent.value && needsUndo(page.value.result?.checks ?? [], commands.all, advice)
 })
 const skipping = ref(false)
-const confirming = ref<'restart' | 'close'>()
 const fittingWidth = useFittingWidth(useTemplateRef('root'), () => props.state)
 const { width, isDebrief } = useLessonLayout(
   () => props.state,
   () => fittingWidth.value,
 )
-
-function discard(action: 'restart' | 'close'): void {
-  const isKept = action === 'close' && props.state.saved
-  const ask = ready.value && !props.state.completed && !isKept && confirming.value !== action
-  confirming.value = ask ? action : undefined
-  if (!ask) void lesson[action]()
-}
 
 async function skipMinute(): Promise<void> {
   skipping.value = true
@@ -108,28 +100,16 @@ async function skipMinute(): Promise<void> {
       >
         <Undo2 :size="13" aria-hidden="true" />Go back…
       </button>
-      <button
-        class="icon-button"
-        aria-label="Restart the lesson"
-        title="Restart the lesson"
-        @click="discard('restart')"
-      >
+      <button class="icon-button" aria-label="Restart the lesson" title="Restart the lesson" @click="lesson.restart()">
         <RotateCcw :size="15" />
       </button>
-      <button class="icon-button" aria-label="Leave the lesson" title="Return to your lab" @click="discard('close')">
+      <button class="icon-button" aria-label="Leave the lesson" title="Return to your lab" @click="lesson.leave()">
         <X :size="16" />
       </button>
     </header>
     <button v-if="state.review && !isLast" class="review" @click="backToReview(state)">
       <ChevronLeft :size="14" aria-hidden="true" />Back to the exam’s review
     </button>
-    <div v-if="confirming" class="row confirm" role="alert">
-      <p>Discard this cluster?</p>
-      <button class="button danger" @click="discard(confirming)">
-        {{ confirming === 'close' ? 'Leave' : 'Restart' }}
-      </button>
-      <button class="button" @click="confirming = undefined">Cancel</button>
-    </div>
     <IncidentScore v-if="state.incident" :incident="state.incident" :best="state.bestScore" :briefing="isBriefing" />
     <div :key="`page ${state.pageIndex}`" class="body" :class="{ introduction: text.task }" tabindex="0">
       <pre v-if="state.error" class="error selectable" role="alert">{{ state.error }}</pre>
@@ -173,6 +153,7 @@ Setup is incomplete: {{ page.setup.error }}</pre>
         aria-label="Previous"
         title="Previous page"
         :disabled="!ready"
+        data-repeats
         @click="lesson.goTo(state.pageIndex - 1)"
       >
         <ChevronLeft :size="14" aria-hidden="true" />{{ isLast ? 'Previous' : '' }}
@@ -182,6 +163,7 @@ Setup is incomplete: {{ page.setup.error }}</pre>
         class="button quiet"
         :disabled="!ready || skipping"
         title="Run the cluster's clock ahead"
+        data-repeats
         @click="skipMinute"
       >
         <FastForward :size="13" aria-hidden="true" />Skip 1 minute
@@ -193,6 +175,7 @@ Setup is incomplete: {{ page.setup.error }}</pre>
       <button
         v-if="!isLast"
         class="button continue"
+        data-repeats
         :class="{ primary: ready && done }"
         :disabled="!ready || !done"
         :title="done ? undefined : 'The step has not passed yet'"

@@ -38,6 +38,7 @@ function scroll(): void {
       tabindex="-1"
       aria-hidden="true"
       @mousedown.prevent
+      data-repeats
       @click="scroll"
     >
       More<ChevronDown :size="13" />

@@ -8,6 +8,8 @@ import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useQuiz } from '../../shared/stores/quiz.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
+import { call } from '../../shared/bridge/bridge.ts'
+import { reportFailure } from '../../shared/stores/report-failure.ts'
 import CardText from '../cards/CardText.vue'
 import { useDemonstration } from './demonstrate.ts'
 import FurtherReading from './FurtherReading.vue'
@@ -58,13 +60,15 @@ async function goOn(): Promise<void> {
   navigation.go('lessons', quizRoute)
   await lesson.close()
 }
+
+const showAgain = () => call('lesson.restart', null).catch(reportFailure('It was not shown again'))
 </script>
 
 <template>
   <aside class="demonstration" aria-label="Show me">
     <header>
       <p class="second">Show me</p>
-      <button class="icon-button" aria-label="Show it again" title="Show it again" @click="lesson.restart()">
+      <button class="icon-button" aria-label="Show it again" title="Show it again" @click="showAgain">
         <RotateCcw :size="15" />
       </button>
     </header>

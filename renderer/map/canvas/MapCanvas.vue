@@ -402,11 +402,17 @@ function keydown(event: KeyboardEvent): void {
       <MessageFilter v-if="isOffered('observe.messages')" v-model:hidden="hidden" />
       <template v-if="zoom > 1">
         <button class="icon-button" aria-label="Fit" title="Fit (0)" @click="zoomTo(1)"><Scan :size="15" /></button>
-        <button class="icon-button" aria-label="Zoom out" title="Zoom out" @click="zoomTo(zoom / 1.5)">
+        <button class="icon-button" aria-label="Zoom out" title="Zoom out" data-repeats @click="zoomTo(zoom / 1.5)">
           <Minus :size="15" />
         </button>
       </template>
-      <button class="icon-button" aria-label="Zoom in" title="Zoom in (Ctrl + wheel)" @click="zoomTo(zoom * 1.5)">
+      <button
+        class="icon-button"
+        aria-label="Zoom in"
+        title="Zoom in (Ctrl + wheel)"
+        data-repeats
+        @click="zoomTo(zoom * 1.5)"
+      >
         <Plus :size="15" />
       </button>
     </div>

@@ -14,7 +14,9 @@ const component = computed(() => player.step?.component && componentDeclarations
 
 <template>
   <div class="controls" role="group" aria-label="Player">
-    <button class="button" title="Back (←)" :aria-disabled="player.isAtStart" @click="player.previous()">Back</button>
+    <button class="button" title="Back (←)" :aria-disabled="player.isAtStart" data-repeats @click="player.previous()">
+      Back
+    </button>
     <button
       class="button"
       :aria-disabled="!component && !player.step?.leads?.route"
@@ -33,7 +35,9 @@ const component = computed(() => player.step?.component && componentDeclarations
     >
       Skip {{ countdowns.remainingText(next) }}
     </button>
-    <button class="button primary" title="Next (→)" :aria-disabled="!player.step" @click="player.next()">Next</button>
+    <button class="button primary" title="Next (→)" :aria-disabled="!player.step" data-repeats @click="player.next()">
+      Next
+    </button>
   </div>
 </template>
 

@@ -10,6 +10,7 @@ import { useToasts } from '../../shared/stores/toasts.ts'
 import CommandHint from '../../shared/components/CommandHint.vue'
 import { counted } from '../../../main/text/number.ts'
 import { vFocus } from '../../shared/design/v-focus.ts'
+import { askFirst, waysBack } from '../../shared/stores/confirmation.ts'
 import { apply, dryRun, type Change } from './apply.ts'
 import ChangeList from './ChangeList.vue'
 import { draftKey, drafts, setDraft, unstored, useDraftText, type DraftSource } from './drafts.ts'
@@ -36,7 +37,6 @@ const text = useDraftText(props.source, () => props.saved)
 const changes = shallowRef<readonly Change[]>()
 const errors = shallowRef<readonly string[]>([])
 const busy = ref(false)
-const discarding = ref(false)
 let closed = false
 
 const offline = computed(() => !lab.connected || !['ready', 'degraded'].includes(lab.state?.phase ?? ''))
@@ -97,9 +97,14 @@ const submit = (): Promise<void> =>
     emit('applied', objects)
   })
 
-function discard(): void {
-  discarding.value = !discarding.value
-  if (discarding.value) return
+async function discard(): Promise<void> {
+  const confirmed = await askFirst({
+    title: 'Discard the draft?',
+    action: 'Discard',
+    text: `This deletes your unsaved edits of \`${props.source.name}\`.`,
+    wayBack: unstored.get(key) ? waysBack.none : waysBack.trash,
+  })
+  if (!confirmed) return
   setDraft(props.source)
   errors.value = []
   edit()
@@ -129,8 +134,7 @@ defineExpose({ edit, review })
       </p>
     </div>
     <p v-if="status" class="status" role="status">{{ status }}</p>
-    <!-- The second click of a double click must not confirm the first. -->
-    <div class="foot" @click.capture="$event.detail > 1 && $event.stopPropagation()">
+    <div class="foot">
       <CommandHint v-if="canApply" class="command" :command="command" />
       <div v-if="changes" class="buttons">
         <button class="button" @click="edit">Back to editing</button>
@@ -139,15 +143,7 @@ defineExpose({ edit, review })
         </button>
       </div>
       <div v-else class="buttons">
-        <button
-          v-if="drafts.has(key)"
-          class="button"
-          :class="{ danger: discarding }"
-          @click="discard"
-          @blur="discarding = false"
-        >
-          {{ discarding ? 'Confirm discard' : 'Discard' }}
-        </button>
+        <button v-if="drafts.has(key)" class="button" @click="discard">Discard…</button>
         <button v-if="canReview" class="button" :class="{ primary: !offline }" :disabled="offline" @click="review">
           {{ busy ? 'Checking…' : 'Review and apply' }}
         </button>

@@ -9,9 +9,8 @@ import { useActivity } from '../../shared/stores/activity.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useTime } from '../../shared/stores/time.ts'
-import { useToasts } from '../../shared/stores/toasts.ts'
+import { useFaults } from '../../shared/stores/faults.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
-import { call } from '../../shared/bridge/bridge.ts'
 import Sparkline from '../../shared/design/Sparkline.vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import { rateText } from '../../../main/text/number.ts'
@@ -29,7 +28,7 @@ const lab = useLab()
 const navigation = useNavigation()
 const activity = useActivity()
 const time = useTime()
-const toasts = useToasts()
+const faults = useFaults()
 
 const name = computed(() => props.processId.split('@')[0]!)
 const machine = computed(() => props.processId.slice(props.processId.indexOf('@') + 1))
@@ -45,22 +44,10 @@ const description = computed(() =>
 )
 const tab = ref('Overview')
 const tabs = computed(() => ['Overview', 'Log', ...(process.value?.topics.length ? ['State'] : [])])
-const confirming = ref(false)
 
 function openDashboard(): void {
   const { component, instance } = known.value!
   navigation.open({ view: viewOfComponent(component), path: [], on: instance.name })
-}
-
-function kill(): void {
-  if (!confirming.value) {
-    confirming.value = true
-    return
-  }
-  confirming.value = false
-  call('faults.kill', { processId: props.processId }).catch((error: unknown) =>
-    toasts.failure(`${name.value} was not killed`, error),
-  )
 }
 </script>
 
@@ -95,10 +82,9 @@ function kill(): void {
           v-if="process"
           class="button danger"
           title="Like kill -9. systemd or the kubelet restarts it."
-          @click="kill"
-          @blur="confirming = false"
+          @click="faults.kill(processId)"
         >
-          {{ confirming ? 'Confirm kill' : 'Kill process' }}
+          Kill process
         </button>
       </div>
     </div>

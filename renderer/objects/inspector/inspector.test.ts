@@ -3,6 +3,7 @@ import { loadKinds } from '../../shared/api/kinds.ts'
 import { chooseFromMenu, click, eventually, show, shownElement, withLab } from '../../testing/mount.ts'
 import { usePanel } from '../../shared/stores/panel.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
+import OpenQuestion from '../../shared/components/OpenQuestion.vue'
 import { objectOf } from '../../testing/object-reader.ts'
 import Inspector from './Inspector.vue'
 
@@ -115,19 +116,21 @@ it('reports that an object does not exist', async () => {
   inspector.unmount()
 })
 
-it('deletes only after a confirming click', async () => {
+it('deletes only after the dialog is confirmed', async () => {
   const lab = withLab()
+  const question = show(OpenQuestion)
   const navigation = useNavigation()
   const inspector = show(Inspector)
   navigation.selectObject({ group: '', kind: 'Service', namespace: 'default', name: 'nginx-service' })
   await chooseFromMenu('Actions', 'Delete')
-  const confirm = await shownElement('button.danger', 'Confirm delete')
+  const confirm = await shownElement('[role=alertdialog] button.danger', 'Delete')
   expect(lab.requestLog.some((line) => line.startsWith('DELETE'))).toBe(false)
   confirm.click()
   await eventually(() => {
     expect(lab.requestLog).toContain('DELETE /api/v1/namespaces/default/services/nginx-service')
     expect(inspector.text()).toContain('Deleted')
   })
+  question.unmount()
   inspector.unmount()
 })
 

@@ -17,11 +17,13 @@ import { useTerminals } from '../../shared/stores/terminals.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
 import { questionsFor } from '../answers/answers.ts'
 import { actionsFor, type Action } from './actions.ts'
+import { deletionQuestion } from './deletion-question.ts'
 import { hasFiles } from './has-files.ts'
 import { showLog } from './logs/wanted-log.ts'
 import { machineOf } from './machine-of.ts'
 import { lastRunOf, suitedActions, type Situation } from './main-action.ts'
 import { isAvailable, isOffered, mayWrite } from '../../shared/bridge/availability.ts'
+import { askFirst } from '../../shared/stores/confirmation.ts'
 
 export interface ObjectMenu {
   readonly main: MenuAction
@@ -71,7 +73,10 @@ function run(action: Action, { metadata: { name, namespace } }: ApiObject, resou
   const [lab, terminals, toasts] = [useLab(), useTerminals(), useToasts()]
   const path = resourcePath(resource, namespace, name)
   if (action.run === 'delete') {
-    deleteObject(path).catch((error: unknown) => toasts.failure(`${name} was not deleted`, error))
+    const what = `${resource.kind} \`${name}\``
+    askFirst(deletionQuestion(`Delete this ${resource.kind}?`, what, [action.command]))
+      .then((confirmed) => confirmed && deleteObject(path))
+      .catch((error: unknown) => toasts.failure(`${name} was not deleted`, error))
   } else if (action.run) {
     // The same patch as that of `kubectl cordon` and `kubectl uncordon`.
     const body = JSON.stringify({ spec: { unschedulable: action.run === 'cordon' || null } })

@@ -6,7 +6,9 @@ import { useLabSignal } from '../../shared/stores/lab-signal.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
 import CommandHint from '../../shared/components/CommandHint.vue'
+import { askFirst } from '../../shared/stores/confirmation.ts'
 import { counted } from '../../../main/text/number.ts'
+import { deletionQuestion } from '../inspector/deletion-question.ts'
 import { bulkActions, bulkCommands, type BulkAction } from './bulk-actions.ts'
 
 const props = defineProps<{ resource: Resource; objects: readonly ApiObject[] }>()
@@ -22,10 +24,21 @@ const value = ref('')
 const progress = ref<{ done: number; total: number; stopped: boolean }>()
 const failures = ref<string[]>([])
 
+const selection = computed(() => {
+  const { objects, resource } = props
+  return `${objects.length} ${objects.length === 1 ? resource.singular : resource.plural}`
+})
+
 async function choose(next: BulkAction): Promise<void> {
-  action.value = next
   value.value = ''
   failures.value = []
+  if (next.destroys) {
+    const { objects } = props
+    const question = deletionQuestion(`Delete ${selection.value}?`, selection.value, bulkCommands(next, objects, ''))
+    if (await askFirst(question)) await run(next, objects)
+    return
+  }
+  action.value = next
   await nextTick()
   form.value?.querySelector<HTMLElement>('input, button')?.focus()
 }
@@ -35,8 +48,8 @@ function finish(remaining: readonly ApiObject[]): void {
   emit('done', remaining)
 }
 
-async function run(chosen: BulkAction): Promise<void> {
-  const { resource, objects } = props
+async function run(chosen: BulkAction, objects: readonly ApiObject[]): Promise<void> {
+  const { resource } = props
   const remaining = new Set(objects)
   const queue = objects.values()
   progress.value = { done: 0, total: objects.length, stopped: false }
@@ -79,14 +92,11 @@ watch(
       <button class="button" :disabled="progress.stopped" @click="progress.stopped = true">Stop</button>
     </div>
     <template v-else-if="action">
-      <form ref="form" class="row" @submit.prevent="run(action)" @keydown.esc.stop="finish(objects)">
-        <strong
-          >{{ action.title }} {{ objects.length }}
-          {{ objects.length === 1 ? resource.singular : resource.plural }}?</strong
-        >
+      <form ref="form" class="row" @submit.prevent="run(action, objects)" @keydown.esc.stop="finish(objects)">
+        <strong>{{ action.title }} {{ selection }}?</strong>
         <input v-if="action.input" v-model.trim="value" v-bind="action.input" class="field" size="28" required />
         <button class="button" type="button" @click="finish(objects)">Cancel</button>
-        <button class="button" :class="action.title === 'Delete' ? 'danger' : 'primary'">{{ action.title }}</button>
+        <button class="button primary">{{ action.title }}</button>
       </form>
       <div class="details">
         <CommandHint

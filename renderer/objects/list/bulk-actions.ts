@@ -7,6 +7,7 @@ import { restartable } from '../inspector/actions.ts'
 
 export interface BulkAction {
   readonly title: string
+  readonly destroys?: boolean
   /** Attributes of the input for the action's value. */
   readonly input?: Readonly<Record<string, string>>
   command(names: readonly string[], where: Flags, value: string): string
@@ -63,6 +64,7 @@ export function bulkActions(resource: Resource, now: () => number): BulkAction[]
   if (resource.verbs.includes('delete')) {
     actions.push({
       title: 'Delete',
+      destroys: true,
       command: (names, where) => buildCommand('kubectl delete', [kind, ...names], where),
       run: (path) => deleteObject(path),
     })

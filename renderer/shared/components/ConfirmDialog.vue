@@ -1,54 +1,97 @@
 <script setup lang="ts">
 import {
   AlertDialogAction,
-  AlertDialogCancel,
-  AlertDialogContent,
   AlertDialogDescription,
   AlertDialogOverlay,
   AlertDialogPortal,
   AlertDialogRoot,
   AlertDialogTitle,
   AlertDialogTrigger,
+  DialogClose,
+  DialogContent,
 } from 'reka-ui'
+import { confirmed, type Confirmed } from '../stores/confirmation.ts'
 
-/** Without a `trigger` slot, it opens at once. */
-defineProps<{ title: string; action: string; danger?: boolean }>()
-const emit = defineEmits<{ confirm: []; close: [] }>()
+/** The window's only confirmation. Without a `trigger` slot, it opens at once. `askFirst` opens it from code. */
+defineProps<{
+  title: string
+  action: string
+  /** How to get back what goes. Set for every action that destroys work. */
+  wayBack?: string | undefined
+  disabled?: boolean
+}>()
+const emit = defineEmits<{ confirm: [confirmed: Confirmed]; close: [] }>()
+
+/** No button has the focus at first, so a second Enter neither confirms nor cancels. */
+function focusDialog(event: Event): void {
+  event.preventDefault()
+  if (event.target instanceof HTMLElement) event.target.focus()
+}
 </script>
 
 <template>
   <AlertDialogRoot :default-open="!$slots['trigger']" @update:open="(open) => open || emit('close')">
     <AlertDialogTrigger v-if="$slots['trigger']" as-child><slot name="trigger" /></AlertDialogTrigger>
     <AlertDialogPortal>
-      <AlertDialogOverlay class="shade" />
-      <AlertDialogContent class="dialog confirm-dialog">
+      <AlertDialogOverlay class="shade confirm-shade" />
+      <!-- AlertDialogContent would focus Cancel. -->
+      <DialogContent
+        role="alertdialog"
+        class="dialog confirm-dialog"
+        @open-auto-focus="focusDialog"
+        @pointer-down-outside.prevent
+        @interact-outside.prevent
+      >
         <AlertDialogTitle as="h1">{{ title }}</AlertDialogTitle>
-        <AlertDialogDescription as="div" class="description"><slot /></AlertDialogDescription>
+        <AlertDialogDescription as="div" class="description">
+          <slot />
+          <p v-if="wayBack" class="second">{{ wayBack }}</p>
+        </AlertDialogDescription>
         <div class="buttons">
-          <AlertDialogCancel class="button">Cancel</AlertDialogCancel>
-          <AlertDialogAction class="button" :class="danger ? 'danger' : 'primary'" @click.capture="emit('confirm')">
+          <DialogClose class="button">Cancel</DialogClose>
+          <slot name="instead" />
+          <AlertDialogAction
+            class="button"
+            :class="wayBack ? 'danger' : 'primary'"
+            :disabled="disabled"
+            @click.capture="emit('confirm', confirmed)"
+          >
             {{ action }}
           </AlertDialogAction>
         </div>
-      </AlertDialogContent>
+      </DialogContent>
     </AlertDialogPortal>
   </AlertDialogRoot>
 </template>
 
 <style>
-.confirm-dialog {
+/* It may open over another dialog. */
+.shade.confirm-shade {
+  z-index: 32;
+}
+.dialog.confirm-dialog {
   top: 20vh;
-  display: grid;
+  z-index: 33;
+  display: flex;
+  flex-direction: column;
   gap: var(--space-3);
-  width: min(460px, calc(100vw - 32px));
+  width: min(500px, calc(100vw - 32px));
+  max-height: 75vh;
   padding: var(--space-5);
+  outline: none !important;
+  overflow-wrap: anywhere;
 }
 .confirm-dialog .description {
   display: grid;
+  grid-template-columns: minmax(0, 1fr);
   gap: var(--space-2);
+  margin: -4px;
+  padding: 4px;
+  overflow: auto;
 }
 .confirm-dialog .buttons {
   display: flex;
+  flex-wrap: wrap;
   justify-content: end;
   gap: var(--space-2);
 }

@@ -20,6 +20,7 @@ watchEffect(() => (wasTold.value ||= isRepeat.value))
     <div>
       <p class="title">{{ toast.title }}</p>
       <p v-if="toast.detail" class="second selectable detail">{{ toast.detail }}</p>
+      <slot />
     </div>
     <button class="icon-button" aria-label="Dismiss" @click="$emit('dismiss')"><X :size="14" /></button>
   </li>

@@ -31,10 +31,10 @@ onResize(() => [frame.value, content.value], measure)
       <div ref="content" class="items"><slot /></div>
     </div>
     <template v-if="more.left || more.right">
-      <button class="icon-button" aria-label="Scroll left" :disabled="!more.left" @click="scroll(-1)">
+      <button class="icon-button" aria-label="Scroll left" :disabled="!more.left" data-repeats @click="scroll(-1)">
         <ChevronLeft :size="15" />
       </button>
-      <button class="icon-button" aria-label="Scroll right" :disabled="!more.right" @click="scroll(1)">
+      <button class="icon-button" aria-label="Scroll right" :disabled="!more.right" data-repeats @click="scroll(1)">
         <ChevronRight :size="15" />
       </button>
     </template>

@@ -14,10 +14,15 @@ export interface PaletteEntry {
   readonly detail?: string | undefined
   /** The command that it types or stands for. */
   readonly command?: string | undefined
-  /** Set if it changes the cluster at once, or switches labs. It then waits for a second Enter, and says this meanwhile. */
+  /**
+   * Set if it changes the cluster at once, or switches labs. The palette then asks first, and says this. An action that
+   * destroys work has none, because it asks by itself.
+   */
   readonly warning?: string | undefined
-  /** Typing its whole title counts as the second Enter. */
+  /** Typing its whole title counts as the answer to that question. */
   readonly isConfirmedByName?: boolean
+  /** It asks by itself, and like an entry with a warning it yields to a harmless one that fits as well. */
+  readonly destroys?: boolean | undefined
   /** A part of its name counts for no more than other words do. */
   readonly minor?: boolean
   /** It teaches a subject, so an answer or action that fits as well comes first. */

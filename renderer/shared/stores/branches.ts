@@ -2,6 +2,7 @@ import { defineStore } from 'pinia'
 import { computed, ref, shallowRef } from 'vue'
 import type { BranchPoint, BranchRequest, RefusedBranch } from '../../../preload/contract/branch.ts'
 import type { TimelineMark } from '../../../preload/contract/time.ts'
+import { waysBack, type Confirmed } from './confirmation.ts'
 import { useLab } from './lab.ts'
 import { useLesson } from './lessons.ts'
 import { useNavigation } from './navigation.ts'
@@ -75,10 +76,11 @@ export const useBranches = defineStore('branches', () => {
     if (view === 'compare' || storyPictureAt(navigation.place)) navigation.go('map')
   }
 
-  async function create(request: BranchRequest): Promise<void> {
+  /** `confirmed` is needed to replace a branch. */
+  async function create(request: BranchRequest, confirmed: Confirmed = { call }): Promise<void> {
     dialog.value = keptAs.value = undefined
     try {
-      const refusal = await call('branch.create', request)
+      const refusal = await confirmed.call('branch.create', request)
       if (!refusal) leaveView()
       else if (refusal.reason !== 'cancelled') dialog.value = { type: 'refused', refusal }
     } catch (error) {
@@ -87,10 +89,10 @@ export const useBranches = defineStore('branches', () => {
   }
 
   /** The dialog that calls this has said that an incident loses its score. */
-  async function goBack({ point, label }: BranchTarget): Promise<void> {
+  async function goBack({ point, label }: BranchTarget, confirmed: Confirmed): Promise<void> {
     dialog.value = undefined
     try {
-      const refusal = await call('lesson.goBack', { point, label, paused: time.paused, unscored: true })
+      const refusal = await confirmed.call('lesson.goBack', { point, label, paused: time.paused, unscored: true })
       if (refusal && refusal.reason !== 'cancelled') dialog.value = { type: 'notGoneBack', refusal }
     } catch (error) {
       toasts.failure('The lesson did not go back', error)
@@ -136,3 +138,12 @@ export const useBranches = defineStore('branches', () => {
     },
   }
 })
+
+/** Says how to undo a change inside the shown cluster, such as a deletion. */
+export function wayBackInCluster(): string {
+  const { allowed, inLesson } = useBranches()
+  if (!allowed) return waysBack.none
+  return inLesson
+    ? 'To undo it, drag the timeline to before this moment, and choose Go back to here.'
+    : 'To get it back, drag the timeline to before this moment, and branch from there. That works until the lab restarts.'
+}

@@ -2,6 +2,7 @@ import { defineStore } from 'pinia'
 import { reactive, ref, watch } from 'vue'
 import { call } from '../bridge/bridge.ts'
 import { useLatest } from '../bridge/stream.ts'
+import { askFirst, waysBack } from './confirmation.ts'
 import { usePanel } from './panel.ts'
 import { reportFailure } from './report-failure.ts'
 
@@ -17,8 +18,17 @@ export const useExercise = defineStore('exercise', () => {
     () => state.value?.id,
     (id) => (id === undefined ? panel.remove('exercise') : show()),
   )
-  const markStart = (): Promise<unknown> =>
-    call('exercise.markStart', null).catch(reportFailure('The start was not marked'))
+
+  async function markStart(): Promise<void> {
+    const question = {
+      title: 'Mark the start again?',
+      action: 'Mark it again',
+      text: 'The lab as it is now replaces the marked start, and the commands of your repair are forgotten.',
+      wayBack: waysBack.none,
+    }
+    const confirmed = state.value ? await askFirst(question) : { call }
+    await confirmed?.call('exercise.markStart', null).catch(reportFailure('The start was not marked'))
+  }
 
   return {
     state,
@@ -30,8 +40,17 @@ export const useExercise = defineStore('exercise', () => {
       if (state.value) show()
       else void markStart()
     },
-    async discard(): Promise<void> {
-      await call('exercise.discard', null).catch(reportFailure('The exercise was not discarded'))
+    /** Asks first, unless the exercise was saved as a lesson. */
+    async discard(isSaved: boolean): Promise<void> {
+      const question = {
+        title: 'Discard the exercise?',
+        action: 'Discard',
+        text: 'This deletes the marked start, and the text that you wrote. Your lab is not changed.',
+        wayBack: waysBack.none,
+      }
+      const confirmed = isSaved ? { call } : await askFirst(question)
+      if (!confirmed) return
+      await confirmed.call('exercise.discard', null).catch(reportFailure('The exercise was not discarded'))
       Object.assign(form, { title: '', task: '', withSolution: true })
     },
   }

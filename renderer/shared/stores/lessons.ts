@@ -3,7 +3,9 @@ import { computed, watch } from 'vue'
 import type { ReviewPlace } from '../../../preload/contract/exam.ts'
 import type { LessonSummary } from '../../../preload/contract/lesson-summary.ts'
 import { awaitsPrediction, hidesDiagnosis } from '../../../preload/contract/lessons.ts'
+import type { SavedLesson } from '../../../preload/contract/study.ts'
 import { useCards } from './cards.ts'
+import { askFirst, waysBack } from './confirmation.ts'
 import { useSettings } from './settings.ts'
 import { useToasts } from './toasts.ts'
 import { call } from '../bridge/bridge.ts'
@@ -34,6 +36,49 @@ export const useLesson = defineStore('lesson', () => {
     action.catch((error: unknown) => toasts.failure(failure, error))
   const open = (id: string, path?: string, review?: ReviewPlace) =>
     attempt('The lesson did not open', call('lesson.open', { id, path, review }))
+  const close = () => attempt('The lesson did not close', call('lesson.close', null))
+
+  async function discard({ id, title }: SavedLesson): Promise<boolean> {
+    const confirmed = await askFirst({
+      title: 'Discard the lesson?',
+      action: 'Discard',
+      text: `This deletes the cluster and the files of “${title}”. Your recorded progress stays.`,
+      wayBack: waysBack.trash,
+    })
+    if (confirmed) await attempt('The lesson was not discarded', confirmed.call('lesson.discard', { id }))
+    return confirmed !== undefined
+  }
+
+  async function restart(): Promise<void> {
+    const confirmed = await askFirst({
+      title: 'Restart the lesson?',
+      action: 'Restart',
+      text: 'This deletes the lesson’s cluster with your work in it, and starts again on the first page.',
+      wayBack: state.value?.saved ? waysBack.trash : waysBack.none,
+    })
+    if (confirmed) await attempt('The lesson did not restart', confirmed.call('lesson.restart', null))
+  }
+
+  async function startOver(): Promise<void> {
+    const confirmed = await askFirst({
+      title: 'Start the step over?',
+      action: 'Start over',
+      text: 'This sets the step up again, which undoes your work on it.',
+      wayBack: 'To undo it, drag the timeline to before this moment, and choose Go back to here.',
+    })
+    if (confirmed) await attempt('The step did not start over', confirmed.call('lesson.startOver', null))
+  }
+
+  async function leave(): Promise<void> {
+    const question = {
+      title: 'Leave the lesson?',
+      action: 'Leave',
+      text: 'This lesson is not saved, so leaving deletes its cluster with your work in it.',
+      wayBack: waysBack.none,
+    }
+    const losesWork = state.value?.phase === 'ready' && !state.value.completed && !state.value.saved
+    if (!losesWork || (await askFirst(question))) await close()
+  }
 
   return {
     state,
@@ -63,15 +108,18 @@ export const useLesson = defineStore('lesson', () => {
       attempt('The lesson did not open', call('lesson.openSubject', { subject, review })),
     openDrill: (seed: number = randomSeed()) => attempt('The drill did not open', call('lesson.openDrill', { seed })),
     resume: (id: string) => attempt('The lesson did not continue', call('lesson.continue', { id })),
-    discard: (id: string) => attempt('The lesson was not discarded', call('lesson.discard', { id })),
+    /** Asks first. Resolves with whether the user agreed. */
+    discard,
     removeCourse: (id: string) => attempt('The course was not removed', call('lesson.removeCourse', { id })),
-    restart: () => attempt('The lesson did not restart', call('lesson.restart', null)),
-    close: () => attempt('The lesson did not close', call('lesson.close', null)),
+    restart,
+    close,
+    /** Like `close`, but asks first if that loses work. */
+    leave,
     goTo: (pageIndex: number) => attempt('The page did not open', call('lesson.goTo', { pageIndex })),
     check: () => attempt('The check did not run', call('lesson.check', { live: false })),
     reveal: (help: 'hint' | 'solution') => attempt('The help did not open', call('lesson.reveal', { help })),
     predict: (choice: string) => attempt('The prediction was not recorded', call('lesson.predict', { choice })),
-    startOver: () => attempt('The step did not start over', call('lesson.startOver', null)),
+    startOver,
     skipTime: (seconds: number) => attempt('The clock did not advance', call('lesson.skipTime', { seconds })),
   }
 })

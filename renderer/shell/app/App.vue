@@ -4,6 +4,7 @@ import { examRefusal, type OpenedFile } from '../../../preload/contract/files.ts
 import { useExam } from '../../learning/exam/store.ts'
 import { useLatest } from '../../shared/bridge/stream.ts'
 import { whyMissing } from '../../shared/bridge/host.ts'
+import OpenQuestion from '../../shared/components/OpenQuestion.vue'
 import { useFileDrop } from '../files/drop.ts'
 import Window from './Window.vue'
 
@@ -25,5 +26,6 @@ const file = computed((): OpenedFile | null | undefined => {
   <ExamWindow v-if="exam.session" :session="exam.session" />
   <Window v-else />
   <FileDialog v-if="file" :file="file" />
+  <OpenQuestion />
   <DropOverlay v-if="isDragging" :in-exam="Boolean(exam.session)" />
 </template>

@@ -4,6 +4,7 @@ import { computed, nextTick, ref, watch } from 'vue'
 import CauseText from '../../objects/diagnosis/CauseText.vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import type { PaletteEntry } from '../../shared/design/palette-entry.ts'
+import { askFirst } from '../../shared/stores/confirmation.ts'
 import { takePaste } from '../files/paste.ts'
 import { usePaletteMatches } from './palette-entries.ts'
 
@@ -12,19 +13,16 @@ const query = ref('')
 const list = ref<HTMLElement>()
 const matches = usePaletteMatches(() => query.value)
 const shown = computed(() => matches.value.entries)
-/** Entries come and go with the cluster, so these are ids. `armed` waits for a second Enter. */
-const [pointed, armed] = [ref<string>(), ref<string>()]
+/** Entries come and go with the cluster, so this is an id. */
+const pointed = ref<string>()
 /** Where nothing fits, Enter runs nothing until the user chooses. */
 const chosen = computed(() => {
   const index = shown.value.findIndex(({ id }) => id === pointed.value)
   return index < 0 && pointed.value === undefined && matches.value.fits ? 0 : index
 })
-watch(query, () => (pointed.value = armed.value = undefined))
-watch(pointed, (id) => id === armed.value || (armed.value = undefined))
+watch(query, () => (pointed.value = undefined))
 
 const status = computed(() => {
-  const waiting = shown.value.find(({ id }) => id === armed.value)
-  if (waiting) return `${waiting.title}? ${waiting.warning} Press Enter or click again to confirm.`
   if (matches.value.fits) return ''
   return shown.value.length > 0 ? 'Nothing here fits that. These come nearest.' : 'Nothing here fits that.'
 })
@@ -39,13 +37,15 @@ function move(by: number): void {
 const needsConfirming = ({ warning, title, isConfirmedByName }: PaletteEntry): boolean =>
   warning !== undefined && !(isConfirmedByName && title.toLowerCase() === query.value.trim().toLowerCase())
 
-/** An entry runs once the focus is back where it was. A held key or a double click confirms nothing. */
-async function run(entry: PaletteEntry | undefined, isRepeated: boolean): Promise<void> {
+/** An entry runs once the focus is back where it was. A held key runs nothing. */
+async function run(entry: PaletteEntry | undefined, isRepeated = false): Promise<void> {
   if (!entry || entry.disabled || isRepeated) return
-  if (needsConfirming(entry) && armed.value !== entry.id) return void (pointed.value = armed.value = entry.id)
+  const { title, warning = '', command } = entry
+  const asks = needsConfirming(entry)
   emit('close')
   await nextTick()
-  entry.run()
+  const commands = command === undefined ? [] : [command]
+  if (!asks || (await askFirst({ title, text: warning, action: 'Continue', commands }))) entry.run()
 }
 </script>
 
@@ -92,7 +92,7 @@ async function run(entry: PaletteEntry | undefined, isRepeated: boolean): Promis
             role="option"
             :aria-selected="index === chosen"
             :aria-disabled="entry.disabled || undefined"
-            @click="run(entry, $event.detail > 1)"
+            @click="run(entry)"
             @pointermove="pointed = entry.id"
           >
             <StateMark v-if="entry.mark" :mark="entry.mark" :size="11" />
@@ -103,9 +103,6 @@ async function run(entry: PaletteEntry | undefined, isRepeated: boolean): Promis
             <kbd v-if="entry.keys">{{ entry.keys }}</kbd>
             <CauseText v-if="entry.detail" class="below" :text="entry.detail" />
             <code v-if="entry.command" class="below fact second">{{ entry.command }}</code>
-            <span v-if="entry.id === armed" class="below armed"
-              >{{ entry.warning }} Press Enter or click again to confirm.</span
-            >
           </li>
         </ul>
         <p class="visually-hidden" role="status">{{ status }}</p>
@@ -157,10 +154,6 @@ async function run(entry: PaletteEntry | undefined, isRepeated: boolean): Promis
   grid-column: 2 / -1;
   font-size: var(--size-text);
   overflow-wrap: anywhere;
-}
-.palette-sheet .armed {
-  color: var(--warning);
-  font-weight: 600;
 }
 .palette-sheet .notice {
   padding: var(--space-3) var(--space-4);

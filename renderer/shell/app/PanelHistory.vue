@@ -16,6 +16,7 @@ const panel = usePanel()
       class="back"
       :aria-label="`Back to ${panel.previous.title}`"
       :title="`Back to ${panel.previous.title} (${commandKeyText('inspector.back')})`"
+      data-repeats
       @click="panel.back()"
     >
       <ChevronLeft :size="16" aria-hidden="true" /><span class="clip">Back to {{ panel.previous.title }}</span>
@@ -25,6 +26,7 @@ const panel = usePanel()
       class="icon-button"
       :aria-label="`Forward to ${panel.next.title}`"
       :title="`Forward to ${panel.next.title} (${commandKeyText('inspector.forward')})`"
+      data-repeats
       @click="panel.forward()"
     >
       <ChevronRight :size="16" />

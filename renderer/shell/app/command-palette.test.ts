@@ -15,7 +15,8 @@ import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility
 import { useLab } from '../../shared/stores/lab.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
-import { show, withLab } from '../../testing/mount.ts'
+import OpenQuestion from '../../shared/components/OpenQuestion.vue'
+import { click, eventually, show, shownElement, withLab } from '../../testing/mount.ts'
 import type { ScenarioName } from '../../testing/scenarios.ts'
 import CommandPalette from './CommandPalette.vue'
 import { windowCommands } from './window-commands.ts'
@@ -175,18 +176,24 @@ test('a task that hides diagnoses hides them here', async () => {
   expect(listed()).not.toContain('No node fits')
 })
 
-test('a deletion shows its command, and needs a second Enter that is not a held key', async () => {
+async function confirm(action: string): Promise<void> {
+  show(OpenQuestion)
+  await click('[role=alertdialog] button', action)
+}
+
+test('a deletion shows its command, and asks once, with the focus on no button', async () => {
   const lab = await open('standard')
   const deletions = () => lab.requestLog.filter((line) => line.startsWith('DELETE'))
   expect(await ask('remove the nginx deployment')).toContain('kubectl delete deployment nginx-deployment')
   await enter()
-  await enter(true)
-  expect(chosen()).toContain('Press Enter or click again')
-  await ask('remove the nginx deployment now')
   await enter()
+  show(OpenQuestion)
+  const question = await shownElement('[role=alertdialog]')
+  expect(question.textContent).toContain('kubectl delete deployment nginx-deployment')
+  await eventually(() => expect(document.activeElement).toBe(question))
   expect(deletions()).toEqual([])
-  await enter()
-  expect(deletions()).toEqual([expect.stringContaining('/deployments/nginx-deployment')])
+  await click('[role=alertdialog] button', 'Delete')
+  await eventually(() => expect(deletions()).toEqual([expect.stringContaining('/deployments/nginx-deployment')]))
 })
 
 test('a read-only cluster offers only what reads', async () => {
@@ -197,13 +204,13 @@ test('a read-only cluster offers only what reads', async () => {
   expect(await ask('describe nginx')).toContain('kubectl --context=production describe')
 })
 
-test('a card leaves the lab only after a second Enter', async () => {
+test('a card leaves the lab only after a question', async () => {
   await open('standard')
   const start = vi.spyOn(useCards(), 'start').mockResolvedValue(null)
   await ask('download a file from a pod')
   await enter()
   expect(start).not.toHaveBeenCalled()
-  await enter()
+  await confirm('Continue')
   expect(start).toHaveBeenCalledWith('timed', card.id)
 })
 
@@ -220,14 +227,14 @@ test('a workload leads to the Secret that it uses, and a namespace to its table'
   expect(useNavigation()).toMatchObject({ namespaces: ['kube-system'], place: { view: 'objects', path: ['services'] } })
 })
 
-test('a wish not to wait skips to the event that it names, after a second Enter', async () => {
+test('a wish not to wait skips to the event that it names, after a question', async () => {
   const all = ['the restart', 'the eviction'].map((event) => ({ event, at: 0, sentence: 'It happens' }) as Countdown)
   await open('standard', () => vi.spyOn(useCountdowns(), 'all', 'get').mockReturnValue(all))
   const skipTo = vi.spyOn(useCountdowns(), 'skipTo').mockResolvedValue()
   await ask("don't want to wait for the eviction")
   await enter()
   expect(skipTo).not.toHaveBeenCalled()
-  await enter()
+  await confirm('Continue')
   expect(skipTo).toHaveBeenCalledWith(all[1])
 })
 

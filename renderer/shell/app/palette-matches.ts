@@ -68,7 +68,7 @@ function sortOf(ranked: Ranked): number {
 }
 
 /** It changes the cluster at once, or leaves it, and teaches nothing. */
-const isDrastic = ({ entry }: Ranked): number => Number(Boolean(entry.warning) && !entry.reading)
+const isDrastic = ({ entry }: Ranked): number => Number(Boolean(entry.warning ?? entry.destroys) && !entry.reading)
 
 /** A question gets an answer before an action that matches as well. */
 const inOrder = (a: Ranked, b: Ranked, isQuestion: boolean): number =>

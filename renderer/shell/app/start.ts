@@ -9,6 +9,7 @@ import type { FramePort } from '../../../preload/contract/frames.ts'
 import { reloadDrafts, syncDrafts } from '../../objects/editor/drafts.ts'
 import { kindsLoading, loadKinds } from '../../shared/api/kinds.ts'
 import { useBridge } from '../../shared/bridge/bridge.ts'
+import { ignoreRepeatedPresses } from '../../shared/design/repeated-presses.ts'
 import App from './App.vue'
 import { leaveComposingKeys } from './composition.ts'
 import { isOffered } from '../../shared/bridge/availability.ts'
@@ -25,6 +26,7 @@ export function startWindow(port: FramePort, selector: string): void {
 /** For a page that also calls the lab itself. */
 export function startWindowOn(bridge: Bridge, selector: string): void {
   leaveComposingKeys()
+  ignoreRepeatedPresses()
   // The desktop app has no links: its route is the one that it was closed with.
   const namesView = !window.orrery && /^#\/./.test(location.hash)
   // Electron has no translator.

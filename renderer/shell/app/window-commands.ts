@@ -24,12 +24,12 @@ import { useTime } from '../../shared/stores/time.ts'
 import { chooseAndOpen } from '../files/open.ts'
 import { useManual } from '../help/store.ts'
 import { storyCommands } from '../story/story-commands.ts'
-import { openExampleOrWarn, suggestionsEntry } from '../labs/example.ts'
-import { showLabs } from '../labs/labs.ts'
+import { openExample, suggestionsEntry } from '../labs/example.ts'
+import { showLabs, showRecentlyDeleted } from '../labs/labs.ts'
 import { useTimeline } from '../timeline/store.ts'
 import { leaveOrEnterTerminal } from './leave-terminal.ts'
 import { pictureCommands } from './picture-commands.ts'
-import { restartLab } from '../labs/restart-lab.ts'
+import { resetLab, restartRunningLab } from '../labs/restart-lab.ts'
 import { availableViews } from './views.ts'
 
 /** What the table's commands do outside an exam. A part that is not always on screen provides its own. */
@@ -117,16 +117,16 @@ function labCommands(): CommandHandlers {
   return {
     'lab.manage': { run: () => showLabs() },
     'lab.checkpoints': { run: () => showLabs() },
+    'lab.deleted': { run: showRecentlyDeleted },
     'lab.new': { run: () => showLabs('standard') },
-    'lab.example': { run: openExampleOrWarn },
+    'lab.example': { run: () => openExample() },
     'lab.suggestions': { when: () => useLab().state?.example === true, run: () => usePanel().show(suggestionsEntry) },
     'lab.addons': { run: () => navigation.go('settings') },
     'lab.traffic': { when: () => isAvailable('traffic.start'), run: () => openTrafficDialog({}) },
     'lab.notes': { run: () => (overlay.value = 'notes') },
     'lab.exercise': { when: () => isAvailable('exercise.markStart'), run: useExercise().open },
-    'lab.restart': { run: () => restartLab('lab.restart') },
-    // Settings asks before it erases anything.
-    'lab.reset': { when: () => isOffered('lab.reset'), run: () => navigation.go('settings', 'reset') },
+    'lab.restart': { run: restartRunningLab },
+    'lab.reset': { when: () => isOffered('lab.reset'), run: resetLab },
   }
 }
 

@@ -7,7 +7,9 @@ import { hostHas } from '../../shared/bridge/host.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { overlay } from '../../shared/stores/overlay.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
+import type { Confirmed } from '../../shared/stores/confirmation.ts'
 import { freeName, nameInput } from '../labs/labs.ts'
+import { askToCreateLab } from '../labs/leave-lab.ts'
 import ReviewFrame from './ReviewFrame.vue'
 import { useAttempt } from './use-attempt.ts'
 
@@ -32,10 +34,15 @@ const effect = computed(() => {
   return `Opening it ${lab.remote ? 'disconnects from the real cluster, and ' : ''}${lab.state?.ownIsEphemeral ? 'discards' : 'saves and stops'} the present lab.`
 })
 
-async function create(): Promise<void> {
+async function submit(): Promise<void> {
+  const confirmed = await askToCreateLab()
+  if (confirmed) await attempt('The lab was not created', () => create(confirmed))
+}
+
+async function create(confirmed: Confirmed): Promise<void> {
   const { id, text } = props.file
   const request = { name: name.value, kindConfig: text, copiesWorkspace: copiesWorkspace.value }
-  await call('lab.create', request)
+  await confirmed.call('lab.create', request)
   if (lab.remote) await call('remote.disconnect', { lab: request.name })
   if (overlay.value === 'labs') overlay.value = undefined
   await call('files.close', { id })
@@ -58,7 +65,7 @@ async function create(): Promise<void> {
         </li>
       </ul>
     </section>
-    <form :id="form" @submit.prevent="attempt('The lab was not created', create)">
+    <form :id="form" @submit.prevent="submit">
       <template v-if="!replaces">
         <label>Name <input v-model="name" class="field fact" v-bind="nameInput" /></label>
         <label><input v-model="copiesWorkspace" type="checkbox" /> Copy the present lab’s workspace</label>
@@ -67,7 +74,7 @@ async function create(): Promise<void> {
     <template #status>{{ busy ? 'Creating…' : '' }}</template>
     <template #actions>
       <button class="button" :class="replaces ? 'danger' : 'primary'" :form="form" :disabled="busy">
-        {{ replaces ? 'Replace the lab' : 'Create and open' }}
+        {{ replaces ? 'Replace the lab…' : 'Create and open' }}
       </button>
     </template>
   </ReviewFrame>

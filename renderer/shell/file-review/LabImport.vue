@@ -6,6 +6,7 @@ import { call } from '../../shared/bridge/bridge.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
 import { freeName, nameInput, showLabs } from '../labs/labs.ts'
+import { askToLeaveLab } from '../labs/leave-lab.ts'
 import ReviewFrame from './ReviewFrame.vue'
 import { useAttempt } from './use-attempt.ts'
 
@@ -35,6 +36,7 @@ const effect = computed(() => {
 
 async function submit({ submitter }: SubmitEvent): Promise<void> {
   const [chosen, opens] = [name.value, submitter?.dataset['only'] === undefined]
+  if (opens && !(await askToLeaveLab())) return
   if (!(await attempt('The lab was not imported', () => call('files.importLab', { id: props.file.id, lab: chosen }))))
     return
   if (!opens) return showLabs()

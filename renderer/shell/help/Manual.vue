@@ -75,7 +75,9 @@ function openFirstResult(): void {
   <div class="manual">
     <div class="side">
       <div class="tools">
-        <button class="icon-button" aria-label="Back" title="Back" @click="goBack"><ArrowLeft :size="15" /></button>
+        <button class="icon-button" aria-label="Back" title="Back" data-repeats @click="goBack">
+          <ArrowLeft :size="15" />
+        </button>
         <input
           ref="searchBox"
           v-model="query"

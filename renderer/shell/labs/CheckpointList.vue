@@ -1,27 +1,22 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { undoCheckpoint, type CheckpointSummary } from '../../../preload/contract/checkpoints.ts'
+import type { CheckpointSummary } from '../../../preload/contract/checkpoints.ts'
 import type { LabSummary } from '../../../preload/contract/lab.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { saveLab } from '../files/save.ts'
-import { vFocus } from '../../shared/design/v-focus.ts'
-import { freeName, nameInput } from './labs.ts'
+import { askFirst, waysBack } from '../../shared/stores/confirmation.ts'
+import { freeName, momentText, nameInput, restoreQuestion } from './labs.ts'
 
 const props = defineProps<{ lab: LabSummary; run: (change: () => Promise<unknown>) => Promise<boolean> }>()
 
 const checkpoints = ref<readonly CheckpointSummary[]>([])
-const pending = ref<{ action: 'Restore' | 'Delete'; name: string }>()
 const status = ref('')
 const typedName = ref<string>()
 const newName = computed({
   get: () => typedName.value ?? freeName('checkpoint', checkpoints.value),
   set: (value: string) => (typedName.value = value),
 })
-const effects = {
-  Restore: `Restarts the lab with this cluster and workspace. The present state is kept as “${undoCheckpoint}”.`,
-  Delete: 'Permanently deletes this checkpoint.',
-}
 
 const notListed = reportFailure('The checkpoints were not listed')
 // Reloads the checkpoints whenever the dialog reloads its labs, which is periodically and after each change.
@@ -44,12 +39,19 @@ function save(name: string): void {
   })
 }
 
-function confirm(restore: boolean, name: string): void {
-  act(async () => {
-    await call(restore ? 'checkpoint.restore' : 'checkpoint.delete', { name })
-    pending.value = undefined
-    return `${restore ? 'Restored' : 'Deleted'} “${name}”.`
+async function restore(name: string): Promise<void> {
+  const confirmed = await askFirst(restoreQuestion(name))
+  if (confirmed) act(() => confirmed.call('checkpoint.restore', { name }).then(() => `Restored “${name}”.`))
+}
+
+async function remove(name: string): Promise<void> {
+  const confirmed = await askFirst({
+    title: 'Delete the checkpoint?',
+    action: 'Delete',
+    text: `This deletes checkpoint \`${name}\`. The lab is not changed.`,
+    wayBack: waysBack.trash,
   })
+  if (confirmed) act(() => confirmed.call('checkpoint.delete', { name }).then(() => `Deleted “${name}”.`))
 }
 
 function exportLab(name?: string): void {
@@ -63,8 +65,7 @@ function exportLab(name?: string): void {
 }
 
 function describe({ savedAt, bytes }: CheckpointSummary): string {
-  const time = new Date(savedAt).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'short' })
-  return `${time} · ${(bytes / 1024 ** 2).toFixed(1)} MiB`
+  return `${momentText(savedAt)} · ${(bytes / 1024 ** 2).toFixed(1)} MiB`
 }
 </script>
 
@@ -87,37 +88,24 @@ function describe({ savedAt, bytes }: CheckpointSummary): string {
     <p v-if="checkpoints.length === 0" class="second">Save the cluster and workspace now, to return to them later.</p>
     <div v-for="each in checkpoints" :key="each.name" class="line" role="group" :aria-label="each.name">
       <span class="fact name">{{ each.name }}</span>
-      <template v-if="pending?.name === each.name">
-        <button class="button danger" @click="confirm(pending.action === 'Restore', each.name)">
-          {{ pending.action }}
-        </button>
-        <button v-focus class="button" @click="pending = undefined">Cancel</button>
-        <p>{{ effects[pending.action] }}</p>
-      </template>
-      <template v-else>
-        <small class="second">{{ describe(each) }}</small>
-        <button
-          class="button"
-          :title="`orrery lab restore ${lab.name} ${each.name}`"
-          @click="pending = { action: 'Restore', name: each.name }"
-        >
-          Restore…
-        </button>
-        <button
-          class="button"
-          :title="`orrery lab export ${lab.name} FILE --checkpoint ${each.name}`"
-          @click="exportLab(each.name)"
-        >
-          Export
-        </button>
-        <button
-          class="button"
-          :title="`orrery lab checkpoints ${lab.name} --delete ${each.name}`"
-          @click="pending = { action: 'Delete', name: each.name }"
-        >
-          Delete…
-        </button>
-      </template>
+      <small class="second">{{ describe(each) }}</small>
+      <button class="button" :title="`orrery lab restore ${lab.name} ${each.name}`" @click="restore(each.name)">
+        Restore…
+      </button>
+      <button
+        class="button"
+        :title="`orrery lab export ${lab.name} FILE --checkpoint ${each.name}`"
+        @click="exportLab(each.name)"
+      >
+        Export
+      </button>
+      <button
+        class="button"
+        :title="`orrery lab checkpoints ${lab.name} --delete ${each.name}`"
+        @click="remove(each.name)"
+      >
+        Delete…
+      </button>
     </div>
     <p v-if="status" class="second" role="status">{{ status }}</p>
   </section>

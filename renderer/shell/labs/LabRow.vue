@@ -5,7 +5,11 @@ import { call } from '../../shared/bridge/bridge.ts'
 import CheckpointList from './CheckpointList.vue'
 import { vFocus } from '../../shared/design/v-focus.ts'
 import { hostHas } from '../../shared/bridge/host.ts'
+import ConfirmDialog from '../../shared/components/ConfirmDialog.vue'
+import { askFirst, waysBack, type Confirmed } from '../../shared/stores/confirmation.ts'
 import { describeLab, freeName, nameInput } from './labs.ts'
+import { askToLeaveLab } from './leave-lab.ts'
+import { resetQuestion } from './restart-lab.ts'
 
 const props = defineProps<{
   lab: LabSummary
@@ -15,9 +19,10 @@ const props = defineProps<{
   run: (change: () => Promise<unknown>) => Promise<boolean>
 }>()
 
-type Action = 'Rename' | 'Duplicate' | 'Add worker' | 'Remove worker' | 'Reset' | 'Delete'
+type Action = 'Rename' | 'Duplicate' | 'Add worker'
 const pending = ref<Action>()
 const value = ref('')
+const worker = ref('')
 const workers = computed(() => props.lab.cluster?.workers ?? [])
 const locked = computed(() => !props.current && props.lab.usedBy !== undefined)
 const restriction = computed(() => {
@@ -30,13 +35,12 @@ const restriction = computed(() => {
     return { text: 'Its port refuses tokens and certificates that you set up in the cluster.', action: 'Accept them' }
   return undefined
 })
-const offered = computed<Action[]>(() => {
-  const changes: Action[] = props.current ? ['Add worker', 'Remove worker', 'Reset'] : []
-  if (!hostHas('savedLabs')) return changes
-  return props.current ? ['Rename', 'Duplicate', ...changes] : ['Rename', 'Duplicate', 'Delete']
-})
+const offered = computed<Action[]>(() => [
+  ...(hostHas('savedLabs') ? (['Rename', 'Duplicate'] as const) : []),
+  ...(props.current ? (['Add worker'] as const) : []),
+])
 
-const actions: Record<Action, { note: string; destructive?: true; send: (name: string) => Promise<unknown> }> = {
+const actions: Record<Action, { note: string; send: (name: string) => Promise<unknown> }> = {
   Rename: {
     note: 'The paths of the kubeconfig and the workspace change with the name.',
     send: (name) => call('lab.rename', { name, to: value.value }),
@@ -46,33 +50,42 @@ const actions: Record<Action, { note: string; destructive?: true; send: (name: s
     send: (name) => call('lab.duplicate', { name, to: value.value }),
   },
   'Add worker': { note: 'A new node joins the cluster. Your objects stay.', send: () => call('lab.addWorker', null) },
-  'Remove worker': {
-    note: 'Deletes the node, its pods and its disk, without a drain.',
-    destructive: true,
-    send: () => call('lab.removeWorker', { node: value.value }),
-  },
-  Reset: {
-    note: `Erases all objects, node files and certificates. Workspace files ${hostHas('savedLabs') ? 'and checkpoints ' : ''}stay.`,
-    destructive: true,
-    send: () => call('lab.reset', null),
-  },
-  Delete: {
-    note: 'Permanently deletes the cluster, its checkpoints and the files in its workspace.',
-    destructive: true,
-    send: (name) => call('lab.delete', { name }),
-  },
 }
 
 function begin(action: Action): void {
   const { name } = props.lab
   pending.value = action
-  if (action === 'Remove worker') value.value = workers.value.at(-1) ?? ''
-  else value.value = action === 'Duplicate' ? freeName(`${name.slice(0, 32)}-copy`, props.labs) : name
+  value.value = action === 'Duplicate' ? freeName(`${name.slice(0, 32)}-copy`, props.labs) : name
 }
 
-async function confirm(action: Action): Promise<void> {
+async function submit(action: Action): Promise<void> {
   const unchanged = action === 'Rename' && value.value === props.lab.name
   if (unchanged || (await props.run(() => actions[action].send(props.lab.name)))) pending.value = undefined
+}
+
+async function open(): Promise<void> {
+  const { name } = props.lab
+  if (await askToLeaveLab()) await props.run(() => call('lab.switch', { name }))
+}
+
+function removeWorker(confirmed: Confirmed): void {
+  void props.run(() => confirmed.call('lab.removeWorker', { node: worker.value }))
+}
+
+async function reset(): Promise<void> {
+  const confirmed = await askFirst(resetQuestion())
+  if (confirmed) await props.run(() => confirmed.call('lab.reset', null))
+}
+
+async function remove(): Promise<void> {
+  const { name } = props.lab
+  const confirmed = await askFirst({
+    title: 'Delete the lab?',
+    action: 'Delete',
+    text: `This deletes lab \`${name}\`: its cluster, its checkpoints and the files in its workspace.`,
+    wayBack: waysBack.trash,
+  })
+  if (confirmed) await props.run(() => confirmed.call('lab.delete', { name }))
 }
 </script>
 
@@ -84,7 +97,7 @@ async function confirm(action: Action): Promise<void> {
       <span v-else-if="locked" class="second">In use by process {{ lab.usedBy }}</span>
       <span class="second summary">{{ describeLab(lab) }}</span>
     </p>
-    <form v-if="pending" class="line" @submit.prevent="confirm(pending)">
+    <form v-if="pending" class="line" @submit.prevent="submit(pending)">
       <p class="note">{{ actions[pending].note }} {{ current ? 'The lab restarts, which erases its stories.' : '' }}</p>
       <input
         v-if="pending === 'Rename' || pending === 'Duplicate'"
@@ -94,31 +107,37 @@ async function confirm(action: Action): Promise<void> {
         aria-label="New name"
         v-bind="nameInput"
       />
-      <select v-else-if="pending === 'Remove worker'" v-model="value" v-focus class="field fact" aria-label="Worker">
-        <option v-for="worker in workers" :key="worker">{{ worker }}</option>
-      </select>
       <span v-else v-focus tabindex="-1" class="visually-hidden">{{ actions[pending].note }}</span>
-      <button class="button" :class="actions[pending].destructive ? 'danger' : 'primary'">{{ pending }}</button>
+      <button class="button primary">{{ pending }}</button>
       <button type="button" class="button" @click="pending = undefined">Cancel</button>
     </form>
     <div v-else class="line">
-      <button
-        v-if="!current"
-        class="button"
-        :disabled="locked"
-        @click="run(() => call('lab.switch', { name: lab.name }))"
-      >
-        Open
-      </button>
-      <button
-        v-for="action in offered"
-        :key="action"
-        class="button"
-        :disabled="locked || (action === 'Remove worker' && workers.length === 0)"
-        @click="begin(action)"
-      >
+      <button v-if="!current" class="button" :disabled="locked" @click="open">Open</button>
+      <button v-for="action in offered" :key="action" class="button" :disabled="locked" @click="begin(action)">
         {{ action }}…
       </button>
+      <template v-if="current">
+        <ConfirmDialog
+          title="Remove a worker?"
+          action="Remove worker"
+          :way-back="waysBack.trash"
+          @confirm="removeWorker"
+        >
+          <template #trigger>
+            <button class="button" :disabled="workers.length === 0" @click="worker = workers.at(-1)!">
+              Remove worker…
+            </button>
+          </template>
+          <p>
+            This deletes the node, its pods and its disk, without a drain. The lab restarts, which erases its stories.
+          </p>
+          <select v-model="worker" class="field fact" aria-label="Worker">
+            <option v-for="each in workers" :key="each">{{ each }}</option>
+          </select>
+        </ConfirmDialog>
+        <button class="button" @click="reset">Reset…</button>
+      </template>
+      <button v-else-if="hostHas('savedLabs')" class="button" :disabled="locked" @click="remove">Delete…</button>
     </div>
     <p v-if="restriction" class="line">
       <span class="second">{{ restriction.text }}</span>

@@ -12,7 +12,7 @@ import {
 } from 'reka-ui'
 import { ref } from 'vue'
 import { appCommands } from '../../../preload/contract/app-commands.ts'
-import type { LabSummary } from '../../../preload/contract/lab.ts'
+import type { LabSummary, NewLab } from '../../../preload/contract/lab.ts'
 import { capitalized } from '../../../preload/contract/letter-case.ts'
 import { useAppCommands } from '../../shared/stores/app-commands.ts'
 import { useLab } from '../../shared/stores/lab.ts'
@@ -24,7 +24,9 @@ import { chooseAndOpen } from '../files/open.ts'
 import { openExample } from './example.ts'
 import LabRow from './LabRow.vue'
 import { creating } from './labs.ts'
+import { askToCreateLab } from './leave-lab.ts'
 import NewLabForm from './NewLabForm.vue'
+import RecentlyDeleted from './RecentlyDeleted.vue'
 
 /** The list is polled, because other processes also create, open and delete labs. */
 const refreshMs = 2_000
@@ -58,6 +60,11 @@ async function run(change: () => Promise<unknown>): Promise<boolean> {
   await refresh()
   busy.value = false
   return succeeded
+}
+
+async function create(request: NewLab): Promise<void> {
+  const confirmed = await askToCreateLab()
+  if (confirmed) await run(() => confirmed.call('lab.create', request))
 }
 
 function showForm(shown: boolean): void {
@@ -113,28 +120,25 @@ useIntervalFn(() => void refresh(), refreshMs)
           tabs.
         </DialogDescription>
         <p v-if="error" class="problem selectable" role="alert">{{ error }}</p>
-        <fieldset :disabled="busy">
-          <NewLabForm
-            v-if="creating"
-            :initial="creating"
-            :labs="labs"
-            @create="(request) => run(() => call('lab.create', request))"
-            @cancel="showForm(false)"
-          />
-          <ul v-else-if="labs.length > 0">
-            <LabRow
-              v-for="each in labs"
-              :key="each.name"
-              :lab="each"
-              :labs="labs"
-              :run="run"
-              :current="each.name === lab.state?.name && !lab.state.ephemeral"
-            />
-          </ul>
-          <p v-else-if="hostHas('savedLabs')" class="second">No stored labs.</p>
-        </fieldset>
+        <div class="scroller">
+          <fieldset :disabled="busy">
+            <NewLabForm v-if="creating" :initial="creating" :labs="labs" @create="create" @cancel="showForm(false)" />
+            <ul v-else-if="labs.length > 0">
+              <LabRow
+                v-for="each in labs"
+                :key="each.name"
+                :lab="each"
+                :labs="labs"
+                :run="run"
+                :current="each.name === lab.state?.name && !lab.state.ephemeral"
+              />
+            </ul>
+            <p v-else-if="hostHas('savedLabs')" class="second">No stored labs.</p>
+            <RecentlyDeleted v-if="!creating" :labs="labs" :run="run" />
+          </fieldset>
+        </div>
         <div v-if="!creating" class="heading">
-          <button class="button" :disabled="busy" @click="run(openExample)">
+          <button class="button" :disabled="busy" @click="openExample(run)">
             {{ appCommands[lab.state?.example ? 'lab.suggestions' : 'lab.example'].title }}
           </button>
           <button v-if="commands.isEnabled('lab.exercise')" class="button" @click="makeExercise">
@@ -168,12 +172,16 @@ useIntervalFn(() => void refresh(), refreshMs)
   color: var(--danger);
   overflow-wrap: anywhere;
 }
-.labs-dialog fieldset {
-  min-width: 0;
+.labs-dialog .scroller {
   margin: -4px;
   padding: 4px;
-  border: 0;
   overflow: auto;
+}
+.labs-dialog fieldset {
+  min-width: 0;
+  margin: 0;
+  padding: 0;
+  border: 0;
 }
 .labs-dialog ul {
   display: grid;

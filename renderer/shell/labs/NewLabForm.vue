@@ -82,7 +82,7 @@ const dualStack = ref(false)
     <div class="buttons">
       <button type="button" class="button kind" @click="chooseAndOpen('file')">From a kind configuration…</button>
       <button type="button" class="button" @click="emit('cancel')">Cancel</button>
-      <button v-if="replaces" class="button danger">Replace the lab</button>
+      <button v-if="replaces" class="button danger">Replace the lab…</button>
       <button v-else class="button primary">Create and open</button>
     </div>
   </form>

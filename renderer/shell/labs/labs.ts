@@ -1,5 +1,6 @@
 import { ref } from 'vue'
 import type { LabSummary, NewLab } from '../../../preload/contract/lab.ts'
+import { waysBack, type Question } from '../../shared/stores/confirmation.ts'
 import { overlay } from '../../shared/stores/overlay.ts'
 import { counted } from '../../../main/text/number.ts'
 
@@ -10,6 +11,24 @@ export function showLabs(template?: NewLab['template']): void {
   creating.value = template
   overlay.value = 'labs'
 }
+
+/** Set until the dialog has scrolled to Recently deleted. */
+export const wantsRecentlyDeleted = ref(false)
+
+export function showRecentlyDeleted(): void {
+  showLabs()
+  wantsRecentlyDeleted.value = true
+}
+
+export const restoreQuestion = (checkpoint: string): Question => ({
+  title: 'Restore the checkpoint?',
+  action: 'Restore',
+  text: `The lab restarts with the cluster and workspace of \`${checkpoint}\`. That replaces its present state.`,
+  wayBack: waysBack.trash,
+})
+
+export const momentText = (wallTime: number): string =>
+  new Date(wallTime).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'short' })
 
 /** Attributes of an input for a lab name. */
 export const nameInput = {

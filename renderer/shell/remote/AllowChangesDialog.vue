@@ -2,27 +2,28 @@
 import type { RemoteState } from '../../../preload/contract/remote.ts'
 import { overlay } from '../../shared/stores/overlay.ts'
 import { call } from '../../shared/bridge/bridge.ts'
-import OverlayDialog from '../../shared/components/OverlayDialog.vue'
-import { useAction } from '../../shared/components/use-action.ts'
+import ConfirmDialog from '../../shared/components/ConfirmDialog.vue'
+import { reportFailure } from '../../shared/stores/report-failure.ts'
 
 const props = defineProps<{ remote: RemoteState }>()
-const { error, run } = useAction()
 
-async function allow(): Promise<void> {
-  await call('remote.setWritable', { writable: true, context: props.remote.context })
-  overlay.value = undefined
+function allow(): void {
+  const request = { writable: true, context: props.remote.context }
+  call('remote.setWritable', request).catch(reportFailure('Changes were not allowed'))
 }
 </script>
 
 <template>
-  <OverlayDialog title="Allow changes to a real cluster?" :error="error">
-    <template #description>
+  <ConfirmDialog
+    title="Allow changes to a real cluster?"
+    action="Allow changes"
+    way-back="There is no undo."
+    @confirm="allow"
+    @close="overlay = undefined"
+  >
+    <p>
       Until you disconnect, what you apply, scale or delete in this window changes <b>{{ remote.context }}</b> at
-      {{ remote.server }}. There is no undo.
-    </template>
-    <div class="row">
-      <button class="button" @click="overlay = undefined">Stay read-only</button>
-      <button class="button danger" @click="run(allow)">Allow changes</button>
-    </div>
-  </OverlayDialog>
+      {{ remote.server }}.
+    </p>
+  </ConfirmDialog>
 </template>

@@ -5,6 +5,7 @@ import { overlay } from '../../shared/stores/overlay.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { useLabSignal } from '../../shared/stores/lab-signal.ts'
 import { useAction } from '../../shared/components/use-action.ts'
+import { askToLeaveLab } from '../labs/leave-lab.ts'
 
 /** The state of a namespace copy. It continues if the dialog is closed, and reopens the dialog with the result. */
 export const useCopy = defineStore('namespace-copy', () => {
@@ -19,6 +20,8 @@ export const useCopy = defineStore('namespace-copy', () => {
       await run(async () => (report.value = await call('remote.copyNamespace', { namespace, lab })))
       if (!signal.aborted) overlay.value ??= 'copy'
     },
-    open: () => run(() => call('remote.disconnect', { lab: report.value!.lab })),
+    async open(): Promise<void> {
+      if (await askToLeaveLab()) await run(() => call('remote.disconnect', { lab: report.value!.lab }))
+    },
   }
 })

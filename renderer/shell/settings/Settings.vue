@@ -1,14 +1,11 @@
 <script setup lang="ts">
-import { ref, useTemplateRef, watch } from 'vue'
+import { ref } from 'vue'
 import AddonSettings from '../addons/AddonSettings.vue'
 import AssistantSettings from '../assistant/AssistantSettings.vue'
 import { isOffered } from '../../shared/bridge/availability.ts'
-import { call } from '../../shared/bridge/bridge.ts'
 import { useLab } from '../../shared/stores/lab.ts'
-import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
 import { speeds, speedText } from '../../shared/stores/time.ts'
-import { useToasts } from '../../shared/stores/toasts.ts'
 import Dashboard from '../../shared/design/Dashboard.vue'
 import { isMac } from '../../shared/design/keys.ts'
 import Panel from '../../shared/design/Panel.vue'
@@ -16,30 +13,17 @@ import { hostHas, whyMissing } from '../../shared/bridge/host.ts'
 import HostFeature from '../../shared/design/HostFeature.vue'
 import DownloadSettings from '../downloads/DownloadSettings.vue'
 import { showLabs } from '../labs/labs.ts'
+import { resetLab, restartRunningLab } from '../labs/restart-lab.ts'
 import KubeconfigCommand from './KubeconfigCommand.vue'
 import PortSettings from './PortSettings.vue'
 
 const settings = useSettings()
 const lab = useLab()
-const toasts = useToasts()
-const confirming = ref(false)
 const busy = ref(false)
-const navigation = useNavigation()
-const resetButton = useTemplateRef('resetButton')
-watch(
-  [resetButton, () => navigation.visits],
-  ([button]) => navigation.place.path[0] === 'reset' && button?.focus({ focusVisible: true }),
-  { flush: 'post' },
-)
 
-async function restartOrReset(what: 'lab.restart' | 'lab.reset'): Promise<void> {
-  if (what === 'lab.reset' && !confirming.value) {
-    confirming.value = true
-    return
-  }
-  confirming.value = false
+async function restart(): Promise<void> {
   busy.value = true
-  await call(what, null).catch((error: unknown) => toasts.failure('The lab did not restart', error))
+  await restartRunningLab()
   busy.value = false
 }
 const themes = [
@@ -181,19 +165,17 @@ const motions = [
               class="button"
               :disabled="busy"
               title="Stops the cluster and starts it from its disk"
-              @click="restartOrReset('lab.restart')"
+              @click="restart"
             >
               Restart
             </button>
             <button
-              ref="resetButton"
               class="button danger"
               :disabled="busy"
               title="Erases the cluster; workspace files stay"
-              @click="restartOrReset('lab.reset')"
-              @blur="confirming = false"
+              @click="resetLab"
             >
-              {{ confirming ? 'Confirm reset' : 'Reset' }}
+              Reset…
             </button>
           </span>
         </div>

@@ -131,6 +131,7 @@ const picture = computed(() => subject.isOnMap && player.step?.component)
         aria-label="Previous"
         title="Previous (←)"
         :aria-disabled="player.isAtStart"
+        data-repeats
         @click="player.previous()"
       >
         <ChevronLeft :size="16" />
@@ -151,6 +152,7 @@ const picture = computed(() => subject.isOnMap && player.step?.component)
         aria-label="Next"
         title="Next (→)"
         :aria-disabled="isOutcome"
+        data-repeats
         @click="player.next()"
       >
         <ChevronRight :size="16" />

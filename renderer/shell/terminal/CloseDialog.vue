@@ -2,6 +2,7 @@
 import { endProgramsText } from '../../../preload/contract/terminal.ts'
 import ConfirmDialog from '../../shared/components/ConfirmDialog.vue'
 import { useTerminals } from '../../shared/stores/terminals.ts'
+import { waysBack } from '../../shared/stores/confirmation.ts'
 
 const props = defineProps<{ ids: readonly string[]; programs: readonly string[] }>()
 const terminals = useTerminals()
@@ -15,7 +16,7 @@ function close(): void {
   <ConfirmDialog
     title="Close the terminal?"
     action="Close"
-    danger
+    :way-back="waysBack.none"
     @confirm="close"
     @close="terminals.closing = undefined"
   >

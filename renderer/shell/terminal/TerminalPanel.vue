@@ -98,6 +98,7 @@ function move(by: number): void {
       <button
         class="icon-button"
         aria-label="New terminal"
+        data-repeats
         :title="exam ? 'New terminal' : 'New terminal on the simulated control-plane node'"
         @click="terminals.openAndFocus(defaultTarget)"
       >

@@ -40,8 +40,10 @@ defineExpose({ focus: () => box.value?.select() })
       @keydown.shift.enter="next"
     />
     <span class="second" role="status">{{ text && result }}</span>
-    <button class="icon-button" aria-label="Previous match" @click="previous()"><ChevronUp :size="14" /></button>
-    <button class="icon-button" aria-label="Next match" @click="next"><ChevronDown :size="14" /></button>
+    <button class="icon-button" aria-label="Previous match" data-repeats @click="previous()">
+      <ChevronUp :size="14" />
+    </button>
+    <button class="icon-button" aria-label="Next match" data-repeats @click="next"><ChevronDown :size="14" /></button>
     <button class="icon-button" aria-label="Close search" @click="emit('close')"><X :size="14" /></button>
   </div>
 </template>

@@ -25,6 +25,7 @@ const waiting = computed(() => time.state?.waitingWrites ?? 0)
       :disabled="!lab.connected"
       :aria-label="action"
       :title="`${action} (${commandKeyText('time.toggle')})`"
+      data-repeats
       @click="time.toggle()"
     >
       <component :is="time.paused ? Play : Pause" :size="15" fill="currentColor" :stroke-width="1.5" />

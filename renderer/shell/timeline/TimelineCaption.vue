@@ -51,6 +51,7 @@ const idleText = computed(() =>
         :disabled="!commands.isEnabled(id)"
         :aria-label="appCommands[id].title"
         :title="`${appCommands[id].title} (${commandKeyText(id)})`"
+        data-repeats
         @click="commands.run(id)"
       >
         <component :is="icon" :size="15" :stroke-width="1.75" />

@@ -24,8 +24,6 @@ export async function runInPalette(page: Page, title: string): Promise<void> {
   await button(page, 'Command palette').click()
   await page.getByRole('combobox', { name: 'Search' }).fill(title)
   await page.getByRole('option', { name: title }).first().click()
-  // What switches labs asks first.
-  if (await page.locator('.palette-sheet .armed').isVisible()) await page.keyboard.press('Enter')
 }
 
 export async function typeCommand(page: Page, command: string, answer: string): Promise<void> {

@@ -113,7 +113,7 @@ test('a branch from the timeline can be discarded, and waits behind a lesson', a
   await shownSide(page, 'Branch').waitFor()
 
   await runInPalette(page, 'Discard the branch')
-  await button(dialog(), 'Discard').click()
+  await button(page.getByRole('alertdialog'), 'Discard').click()
   await button(page, /^Lab\s*with-probe$/).waitFor()
   await until("the branch's files are removed", 60_000, () => !existsSync(kubeconfigPath))
   expect(errors).toEqual([])

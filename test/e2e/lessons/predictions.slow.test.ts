@@ -69,6 +69,7 @@ test('a spent experiment starts over, and keeps its prediction', async () => {
   await shows('This experiment is used up.')
   await review('spent')
   await button('Start over').click()
+  await page.getByRole('alertdialog').getByRole('button', { name: 'Start over' }).click()
   await shows('It has no node yet')
   expect(await panel().getByRole('alert').count()).toBe(0)
   expect(await panel().getByRole('button', { pressed: true }).allInnerTexts()).toEqual(['It runs'])

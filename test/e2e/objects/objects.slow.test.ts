@@ -182,7 +182,7 @@ test('filters by namespaces and labels, and acts on the visible selection only',
   await press('Home', 'Space', 'End', 'Space')
   await activate(button('Delete…'))
   await see('kubectl delete configmap b -n kube-public')
-  await expectAccessible(page, 'main, aside')
+  await expectAccessible(page, '[role=alertdialog]')
   await activate(button('Delete'))
   await expect.poll(rowCount, pollOptions).toBe(2)
   expect(await matching('set')).toHaveLength(4)

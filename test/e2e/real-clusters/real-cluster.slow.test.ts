@@ -397,7 +397,7 @@ test('logs, usage and allowed changes work on a cluster with running pods, and t
   await see('Real cluster · changes allowed')
   await page.getByRole('row', { name: /ticker/ }).click()
   await chooseFromMenu(page, 'Actions', 'Delete')
-  await click('Confirm delete')
+  await click('Delete')
   await see('Terminating')
   await check('writable')
   await visit('objects/configmaps', 'kube-root-ca.crt')

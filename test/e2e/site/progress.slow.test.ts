@@ -54,7 +54,7 @@ describe.runIf(chromiumPath)('saved progress', { timeout: 600_000 }, () => {
     await look('progress', 'main')
     await button(app.page, 'Reset progress…').click()
     await button(app.page, 'Save progress first…').waitFor()
-    await app.press('shift+Tab', 'Return')
+    await app.press('Tab', 'Return')
     await app.answerFileDialog('Save progress', file('desktop'))
     await app.page.getByRole('alertdialog').getByText(file('desktop')).waitFor()
     await button(app.page, 'Reset').click()

@@ -37,6 +37,7 @@ describe('labs in the window', () => {
     await fill?.()
     await button(action).click()
     await button('Cancel').waitFor({ state: 'detached' })
+    await page.getByText('Working…').waitFor({ state: 'detached' })
   }
 
   beforeAll(async () => {

@@ -205,7 +205,7 @@ describe('the views of the window', () => {
         .getByRole('option', { name: /lesson · repair/ })
         .first()
         .click()
-      await page.keyboard.press('Enter')
+      await page.getByRole('alertdialog').getByRole('button', { name: 'Continue' }).click()
       await terminalShows('root@controlplane')
       await page.getByRole('img', { name: 'Not yet' }).first().waitFor()
       const bridge = await connectBridge(lab.facts.window!)

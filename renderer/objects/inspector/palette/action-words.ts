@@ -5,6 +5,8 @@ export interface ActionWords {
   readonly needsSubject?: boolean
   /** It changes the cluster at once, and this says how. Other actions type their command, or only open something. */
   readonly warning?: string
+  /** It destroys work, and asks by itself. */
+  readonly destroys?: boolean
 }
 
 /** The actions that a wish can ask for, by their titles in an object's menu. */
@@ -23,7 +25,7 @@ export const actionWords: Readonly<Record<string, ActionWords>> = {
   'Log in': { label: 'Log in to' },
   'Power off': { warning: 'It loses power at once.' },
   'Power on': {},
-  Delete: { needsSubject: true, warning: 'It is deleted at once.' },
+  Delete: { needsSubject: true, destroys: true },
   'Faults…': { label: 'Faults on' },
   'Show on the map': { label: 'Show on the map:' },
   'Send traffic with options…': { label: 'Send traffic to' },

@@ -48,7 +48,7 @@ export function objectEntry(object: ApiObject): PaletteEntry {
 
 /** An action of the menu of the object that `name` and `hint` describe. */
 export function actionEntry({ title, command, run }: MenuAction, name: string, hint: string): PaletteEntry {
-  const { label = title, warning } = actionWords[title] ?? {}
+  const { label = title, warning, destroys } = actionWords[title] ?? {}
   const lab = useLab()
   return {
     id: `action ${title} ${name} ${hint}`,
@@ -57,6 +57,7 @@ export function actionEntry({ title, command, run }: MenuAction, name: string, h
     icon: Play,
     command: command && withContext(command, lab.state),
     warning,
+    destroys,
     run: () => void run(),
   }
 }
@@ -154,7 +155,8 @@ function likeliestFirst(objects: readonly ApiObject[], title: string): ApiObject
 function impliedSubject({ names, terms, text }: Wish, index: ObjectIndex, title: string): ApiObject | undefined {
   const { selection } = useNavigation()
   if (selection?.type !== 'object' || names.length > 0 || terms.some(isKindTerm)) return undefined
-  if (actionWords[title]?.warning && !/\b(?:it|this)\b/.test(text)) return undefined
+  const { warning, destroys } = actionWords[title] ?? {}
+  if ((warning ?? destroys) && !/\b(?:it|this)\b/.test(text)) return undefined
   return index.all.find((each) => each.metadata.name === selection.reference.name && isSelected(each))
 }
 

@@ -72,7 +72,7 @@ const item = computed(() => ({
 </script>
 
 <template>
-  <button v-if="pager" v-bind="item" class="entry" @click="from = pager.next">
+  <button v-if="pager" v-bind="item" class="entry" data-repeats @click="from = pager.next">
     <span class="name pager">{{ pager.text }}</span>
   </button>
   <div v-if="notice" v-bind="item" class="entry">

@@ -5,7 +5,8 @@ file.open: open my yaml file, load a manifest, import a file, upload yaml, apply
 file.openFolder: load a directory, open a helm chart, import a kustomization, open my project, use my repo,
   apply a whole folder, load a folder of manifests, import my chart, add a local directory, open a lesson folder,
   upload a directory, deploy from a folder
-file.saveProgress: back up my progress, export my progress, download my progress, progress backup, keep my progress safe,
+file.saveProgress:
+  back up my progress, export my progress, download my progress, progress backup, keep my progress safe,
   move my progress to another computer, transfer my progress, progress to a file, back up my cards, back up exam results,
   take my progress with me, sync my progress
 file.restoreProgress: import my progress, load my progress, upload my progress, open a progress file, merge my progress,
@@ -83,6 +84,9 @@ lab.exercise: create homework, make an assignment, write a lesson for my student
 lab.restart: reboot the cluster, restart everything, restart the cluster, turn it off and on again, reboot all machines,
   power cycle the lab, restart the simulation, cold start, boot the cluster again, bounce the whole cluster,
   relaunch the lab, reboot the lab
+lab.deleted: trash, recycle bin, undelete, bring back a deleted lab, I deleted my lab by accident, undo the reset,
+  I reset the lab by mistake, recover lost work, get my lesson back, restore a deleted checkpoint, where did my lab go,
+  empty the trash
 lab.reset: reset, start over, start again, start from scratch, clean slate, erase the cluster, wipe everything,
   factory reset, delete everything, reset everything, reset the cluster, wipe the lab, back to the beginning,
   throw it all away and start over, delete it all and start again

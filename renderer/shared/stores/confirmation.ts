@@ -1,0 +1,53 @@
+import { shallowRef } from 'vue'
+import { trashLimits } from '../../../preload/contract/trash.ts'
+import { call } from '../bridge/bridge.ts'
+import { withUndo } from './undo.ts'
+
+export interface Question {
+  /** Such as `Reset the lab?`. */
+  readonly title: string
+  /** The label of the button that confirms. */
+  readonly action: string
+  /** What will happen, and what will go. Backticks mark names. */
+  readonly text: string
+  /** The equivalent commands. */
+  readonly commands?: readonly string[] | undefined
+  /** How to get back what goes. Set for every action that destroys work. */
+  readonly wayBack?: string | undefined
+}
+
+/** What the confirm dialog hands over. A call that destroys work is made only through it. */
+export interface Confirmed {
+  /** Calls the lab, and then offers to undo what the call moved to Recently deleted. */
+  readonly call: typeof call
+}
+
+export const confirmed: Confirmed = { call: (name, argument) => withUndo(() => call(name, argument)) }
+
+export const waysBack = {
+  trash: `You can bring it back for ${trashLimits.days} days, from Recently deleted in Labs.`,
+  none: 'This cannot be undone.',
+} as const
+
+interface OpenQuestion {
+  readonly question: Question
+  readonly answer: (answer?: Confirmed) => void
+}
+
+/** The question that the window shows. */
+export const openQuestion = shallowRef<OpenQuestion>()
+
+/** Asks in the confirm dialog. Resolves with undefined if the user cancels, or if another question is open. */
+export function askFirst(question: Question): Promise<Confirmed | undefined> {
+  if (openQuestion.value) return Promise.resolve(undefined)
+  return new Promise((resolve) => {
+    const asked: OpenQuestion = {
+      question,
+      answer(answer) {
+        if (openQuestion.value === asked) openQuestion.value = undefined
+        resolve(answer)
+      },
+    }
+    openQuestion.value = asked
+  })
+}
