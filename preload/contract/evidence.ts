@@ -411,6 +411,8 @@ export interface LabEvidence {
   readonly overwrites: readonly Overwrite[]
   /** The UIDs of the pods that a restart of the lab failed. This record survives later restarts. */
   readonly interruptedPods?: readonly string[]
+  /** The CNI type of each node that does not use the lab's built-in network. */
+  readonly networkPlugins?: Readonly<Record<string, string>>
   /** Only runs that have ended, by `workloadKey`. */
   readonly goodRuns: Readonly<Record<string, GoodRun>>
 }

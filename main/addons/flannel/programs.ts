@@ -30,11 +30,6 @@ export const flanneld: Program = withFlags(usage, async (context, flags) => {
   context.notSimulated("Flannel's backend", 'packets between nodes are routed without encapsulation', {
     manual: 'addons.md',
   })
-  context.notSimulated(
-    "Flannel's lack of NetworkPolicy support",
-    "a node's kube-network-policies service enforces policies, which flannel alone ignores",
-    { manual: 'addons.md' },
-  )
   await context.untilSignal('TERM', 'INT')
   return 0
 })

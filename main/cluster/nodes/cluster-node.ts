@@ -139,6 +139,7 @@ export class ClusterNode {
     if (!options.spec.bare) network.onReady(() => installDefaultCni(state, network.podCidrs, options.epoch))
     const runtime = {
       network,
+      hasBuiltInNetwork: !options.spec.bare,
       registries: dependencies.registries,
       programs,
       placeholder,

@@ -1,8 +1,7 @@
 import { criDockerd } from '../../node/runtime/cri-dockerd.ts'
 import type { RuntimeIdentityName } from '../../node/runtime/identity.ts'
-import type { ContainerRuntimeOptions } from '../../node/runtime/runtime.ts'
 import type { UnitDeclaration } from '../../node/systemd/systemd.ts'
-import { configuredRuntime } from './components/configured-runtime.ts'
+import { configuredRuntime, type ConfiguredRuntimeOptions } from './components/configured-runtime.ts'
 import { unitInvocation } from './components/invocation.ts'
 import { containerdConfig } from '../../node/runtime/containerd-config.ts'
 
@@ -11,7 +10,7 @@ const unitFolder = '/usr/lib/systemd/system'
 /** The systemd units of a container runtime. */
 export function runtimeUnits(
   runtime: RuntimeIdentityName,
-  options: ContainerRuntimeOptions,
+  options: ConfiguredRuntimeOptions,
 ): readonly UnitDeclaration[] {
   const program: UnitDeclaration['program'] = (process, { argv }) =>
     configuredRuntime(options)(process, unitInvocation(process, argv))

@@ -4,6 +4,7 @@ import type { Pod } from '../../api/generated/types.ts'
 import { internetAddress } from '../../api/machinery/internet.ts'
 import { containersOf, targetPortOf } from '../../api/machinery/pod.ts'
 import { workloadKey } from '../../api/machinery/workloads.ts'
+import { unenforcedIn } from '../diagnosis/calls/policy.ts'
 import { addressPeer, decide, droppedAt, PolicySet, type PeerGroup, type Port } from '../diagnosis/judges/policies.ts'
 import type { Snapshot, Stored } from '../diagnosis/snapshot.ts'
 import { nameKey, referenceTo, type ObjectReference } from '../objects/object.ts'
@@ -98,8 +99,10 @@ function keptBy({ policies }: PolicyDraft, snapshot: Snapshot): Stored<'NetworkP
 }
 
 function endFinder(draft: PolicyDraft, snapshot: Snapshot): (name: string, at: Pod | string) => End {
-  const setOf = (list: PolicyDraft['policies']): PolicySet => new PolicySet(list, snapshot.list('Namespace'))
-  const [now, alone] = [setOf(snapshot.list('NetworkPolicy')), setOf(draft.policies)]
+  const namespaces = snapshot.list('Namespace')
+  const setOf = (list: PolicyDraft['policies']): PolicySet =>
+    new PolicySet(list, namespaces, [], unenforcedIn(snapshot))
+  const [now, alone] = [setOf(snapshot.list('NetworkPolicy')), new PolicySet(draft.policies, namespaces)]
   const after = setOf([...keptBy(draft, snapshot), ...draft.policies])
   return (name, at) => {
     if (typeof at !== 'string')

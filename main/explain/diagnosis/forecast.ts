@@ -4,7 +4,7 @@ import { internetAddress } from '../../api/machinery/internet.ts'
 import { memo } from '../objects/memo.ts'
 import { referenceTo, type ApiObject, type ObjectReference } from '../objects/object.ts'
 import { missingPortText } from './calls/connection.ts'
-import { explainPolicy, policySetOf } from './calls/policy.ts'
+import { explainPolicy, policySetOf, unenforcedIn } from './calls/policy.ts'
 import { code } from './diagnosis.ts'
 import { servicePortGap } from './judges/connection.ts'
 import { unknownName } from './judges/name.ts'
@@ -50,7 +50,9 @@ export class CallForecast {
     const policies = snapshot.list('NetworkPolicy')
     this.#snapshot = snapshot
     this.hasPolicies = policies.length > 0
-    this.#policyInputs = this.hasPolicies ? [policies, snapshot.list('Namespace')] : []
+    this.#policyInputs = this.hasPolicies
+      ? [policies, snapshot.list('Namespace'), [...unenforcedIn(snapshot)].join()]
+      : []
   }
 
   /** Explains a call to a name that no Service has. */

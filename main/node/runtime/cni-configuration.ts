@@ -38,6 +38,10 @@ export function parseCniPlugins(name: string, text: string): CniPlugin[] {
   return plugins as CniPlugin[]
 }
 
+/** Finds the plugin that creates a pod's interface. */
+export const mainPlugin = (plugins: readonly CniPlugin[]): CniPlugin | undefined =>
+  plugins.find(({ type }) => !['loopback', 'portmap', 'bandwidth', 'firewall', 'tuning'].includes(type))
+
 /** Throws unless these plugins are installed, and one of them creates an interface. */
 export function checkCniPlugins(
   plugins: readonly CniPlugin[],
@@ -48,8 +52,7 @@ export function checkCniPlugins(
     (name) => !binDirs.some((folder) => isFile(`${folder}/${name}`)),
   )
   if (missing !== undefined) throw new Error(`failed to find plugin "${missing}" in path [${binDirs.join(' ')}]`)
-  if (plugins.every(({ type }) => ['loopback', 'portmap', 'bandwidth', 'firewall', 'tuning'].includes(type)))
-    throw new Error('failed to find network info for sandbox: no plugin creates an interface')
+  if (!mainPlugin(plugins)) throw new Error('failed to find network info for sandbox: no plugin creates an interface')
 }
 
 /** The plugins of the first configuration file by name. Throws if there is none or it is invalid. */

@@ -5,11 +5,14 @@ import { compilePolicy } from '../../../main/api/kinds/networking/policy-rules.t
 import { useCore, usePath } from '../../shared/api/collection.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import Panel from '../../shared/design/Panel.vue'
+import { unenforcedText } from '../../objects/answers/reachability/enforcement.ts'
+import { useEvidence } from '../../shared/stores/evidence.ts'
 import { counted } from '../../../main/text/number.ts'
 import type { PeerGroup } from '../../../main/explain/diagnosis/judges/policies.ts'
 import { external, peerGroups, reach, type Reach } from './reachability.ts'
 
 const props = defineProps<{ search: string }>()
+const evidence = useEvidence()
 const pods = useCore('pods')
 const namespaces = useCore('namespaces')
 const policies = usePath(() => '/apis/networking.k8s.io/v1/networkpolicies')
@@ -25,6 +28,7 @@ const matching = computed(() => {
     pods.items.value as unknown as Pod[],
     namespaces.items.value as unknown as Namespace[],
     (policies.items.value as unknown as NetworkPolicy[]).map(compilePolicy),
+    evidence.unenforced,
   ).filter((group) => words.some((word) => `${scopeOf(group)}/${group.name}`.includes(word)))
 })
 const groups = computed(() => [...matching.value.slice(0, groupsMax), external])
@@ -62,7 +66,7 @@ const note = computed(() =>
       <template v-if="chosen"
         ><b>{{ chosen.title }}.</b> {{ chosen.reasons.join(' ') }}</template
       >
-      <template v-else>Select a cell to see which policies decide it.</template>
+      <template v-else>{{ unenforcedText() || 'Select a cell to see which policies decide it.' }}</template>
     </p>
     <div class="scroll">
       <table>

@@ -21,6 +21,7 @@ export function peerGroups(
   pods: readonly Pod[],
   namespaces: readonly Namespace[],
   policies: readonly CompiledPolicy[],
+  unenforced?: ReadonlySet<string>,
 ): PeerGroup[] {
   // An ipBlock can distinguish replicas, so pods are then grouped by address too.
   const byAddress = policies.some(({ ingress = [], egress = [] }) =>
@@ -31,7 +32,8 @@ export function peerGroups(
     const { metadata, spec, status } = pod
     if (!status?.podIP || spec?.hostNetwork || status.phase === 'Succeeded' || status.phase === 'Failed') continue
     const owner = byAddress ? undefined : controllerOf(pod)
-    const key = owner ? JSON.stringify([owner.uid, metadata.labels]) : keyOf(pod)
+    const isEnforced = !unenforced?.has(spec?.nodeName ?? '')
+    const key = owner ? JSON.stringify([owner.uid, metadata.labels, isEnforced]) : keyOf(pod)
     const known = groups.get(key)
     if (known) {
       known.count++
@@ -47,7 +49,8 @@ export function peerGroups(
       address: status.podIP,
       count: 1,
       policies: policies.filter(
-        (policy) => policy.namespace === metadata.namespace && matchesSelector(policy.selects, metadata.labels),
+        (policy) =>
+          isEnforced && policy.namespace === metadata.namespace && matchesSelector(policy.selects, metadata.labels),
       ),
     })
   }

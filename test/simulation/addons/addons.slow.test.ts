@@ -3,6 +3,7 @@ import { bareSpec, standardSpec } from '../../../main/cluster/spec/spec.ts'
 import type { Addons } from '../../../main/lab/addons/addons.ts'
 import { runInSequence } from '../../support/sequence.ts'
 import { adminShell, apply, sample } from '../support/admin-shell.ts'
+import { calico } from '../support/calico.ts'
 import { addonsOf, enableAddon } from '../support/lab-addons.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
 
@@ -153,34 +154,7 @@ test('Calico provides the pod network for a kubeadm cluster that has none', asyn
   lab = await bootedLab({ spec: bareSpec('test', 1, 0) })
   await ok(
     'kubeadm init; mkdir -p ~/.kube; cp /etc/kubernetes/admin.conf ~/.kube/config\n' +
-      'kubectl create clusterrolebinding calico --clusterrole=cluster-admin --serviceaccount=kube-system:default\n' +
-      apply(`
-apiVersion: apps/v1
-kind: DaemonSet
-metadata: { name: calico, namespace: kube-system }
-spec:
-  selector: { matchLabels: { app: calico } }
-  template:
-    metadata: { labels: { app: calico } }
-    spec:
-      hostNetwork: true
-      tolerations: [{ operator: Exists }]
-      initContainers:
-        - name: install
-          image: quay.io/calico/cni:v3.32.1
-          env:
-            - { name: SLEEP, value: "false" }
-            - { name: CNI_NETWORK_CONFIG, value: '{"name":"pods","plugins":[{"type":"calico","mtu":__CNI_MTU__}]}' }
-          volumeMounts: [{ name: root, mountPath: /host }]
-      containers:
-        - name: node
-          image: quay.io/calico/node:v3.32.1
-          readinessProbe: { exec: { command: [calico-node, -felix-ready] } }
-          volumeMounts: [{ name: state, mountPath: /var/lib/calico }]
-      volumes:
-        - { name: root, hostPath: { path: / } }
-        - { name: state, hostPath: { path: /var/lib/calico, type: DirectoryOrCreate } }`) +
-      'for each in ds/calico deploy/coredns; do kubectl -n kube-system rollout status $each --timeout=2m; done',
+      `${calico}kubectl -n kube-system rollout status deploy/coredns --timeout=2m`,
   )
   expect(await ok('kubectl -n kube-system get pods -l k8s-app=kube-dns -o wide')).toContain(' 10.244.0.')
 })

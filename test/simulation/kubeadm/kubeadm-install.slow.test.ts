@@ -75,9 +75,7 @@ describe('a highly available cluster', () => {
     await fails('kubectl get nodes')
     expect(await ok(`${useAdmin}; sleep 20; kubectl get nodes`)).toMatch(/controlplane +NotReady +control-plane/)
     await ok(flannel + waitForDns)
-    expect(await ok('kubectl -n kube-flannel logs ds/kube-flannel-ds')).toMatch(
-      /^orrery: .*NetworkPolicy.*flannel alone ignores/m,
-    )
+    expect(await ok('kubectl -n kube-flannel logs ds/kube-flannel-ds')).toContain('Wrote subnet file')
     expect(await fails('kubeadm init')).toContain('[ERROR Port-6443]')
   })
 

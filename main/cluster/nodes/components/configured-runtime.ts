@@ -6,7 +6,8 @@ import { socketAddress } from '../../../node/runtime/socket.ts'
 import type { Invocation } from './invocation.ts'
 import { fieldSettings, notSimulated } from '../../../api/machinery/settings/settings.ts'
 import type { Process, Program } from '../../../kernel/machine.ts'
-import { ConfiguredNetwork, hasOwnRanges, type CniPlugin } from '../../../node/runtime/cni-configuration.ts'
+import { ConfiguredNetwork, hasOwnRanges, mainPlugin, type CniPlugin } from '../../../node/runtime/cni-configuration.ts'
+import { followNetworkPlugin } from '../../../node/network/policy/node-policies.ts'
 import { containerRuntime, type ContainerRuntimeOptions } from '../../../node/runtime/runtime.ts'
 import { runtimeState } from '../../../node/runtime/state.ts'
 import { exitUnit } from '../../../node/systemd/systemd.ts'
@@ -16,9 +17,14 @@ import { readRuntimeSettings } from './runtime-settings.ts'
 import { causeOf } from '../../../kernel/failure-cause.ts'
 import { recordLastFailure } from '../../../kernel/last-failures.ts'
 
+export interface ConfiguredRuntimeOptions extends ContainerRuntimeOptions {
+  /** Whether the lab has installed its own network, whose plugin is `ptp`. */
+  readonly hasBuiltInNetwork: boolean
+}
+
 /** Starts the container runtime as its flags and files configure it. */
 export function configuredRuntime(
-  options: ContainerRuntimeOptions,
+  options: ConfiguredRuntimeOptions,
 ): (process: Process, invocation: Invocation) => Program {
   return (process, invocation) => {
     const { journal } = process
@@ -36,8 +42,12 @@ export function configuredRuntime(
     }
     state.criDisabled = settings.criDisabled
     warnNotSimulated(process, settings.warnings)
-    const onChange = (plugins: readonly CniPlugin[]): void =>
+    const onChange = (plugins: readonly CniPlugin[]): void => {
       warnNotSimulated(process, [...settings.warnings, ...cniWarnings(plugins, options.network)])
+      // Without a usable configuration, the running pods stay on the network that they have.
+      const type = mainPlugin(plugins)?.type
+      if (type) followNetworkPlugin(process.machine, options.hasBuiltInNetwork && type === 'ptp' ? undefined : type)
+    }
     const network = new ConfiguredNetwork({
       ...settings.cni,
       network: options.network,

@@ -1,3 +1,4 @@
+import { unenforcedNodes } from '../../../api/kinds/networking/policy-enforcement.ts'
 import type { ConnectionFailure } from '../../../../preload/contract/evidence.ts'
 import type { Suspect } from '../../../../preload/contract/finding.ts'
 import { workloadKey } from '../../../api/machinery/workloads.ts'
@@ -26,6 +27,9 @@ type Policy = Stored<'NetworkPolicy'>
 
 const sets = new WeakMap<readonly Policy[], { readonly lists: readonly unknown[]; readonly set: PolicySet }>()
 
+export const unenforcedIn = (snapshot: Snapshot): ReadonlySet<string> =>
+  unenforcedNodes(snapshot.sources.evidence()?.networkPlugins)
+
 /** Compiled once for all the calls of a pass. */
 export function policySetOf(snapshot: Snapshot): PolicySet {
   const [policies, namespaces, pods] = [
@@ -33,10 +37,12 @@ export function policySetOf(snapshot: Snapshot): PolicySet {
     snapshot.list('Namespace'),
     snapshot.list('Pod'),
   ]
+  const unenforced = unenforcedIn(snapshot)
+  const nodes = [...unenforced].join()
   const known = sets.get(policies)
-  if (known?.lists[0] === namespaces && known.lists[1] === pods) return known.set
-  const set = new PolicySet(policies, namespaces, pods)
-  sets.set(policies, { lists: [namespaces, pods], set })
+  if (known?.lists[0] === namespaces && known.lists[1] === pods && known.lists[2] === nodes) return known.set
+  const set = new PolicySet(policies, namespaces, pods, unenforced)
+  sets.set(policies, { lists: [namespaces, pods, nodes], set })
   return set
 }
 

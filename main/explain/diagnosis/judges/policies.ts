@@ -51,11 +51,19 @@ export class PolicySet {
   readonly #byNamespace: ReadonlyMap<string, readonly CompiledPolicy[]>
   readonly #namespaces: ReadonlyMap<string, Namespace>
   readonly #pods: readonly Pod[]
+  readonly #unenforced: ReadonlySet<string> | undefined
   #podsByNamespace: ReadonlyMap<string, readonly Pod[]> | undefined
   readonly #used = new Map<object, boolean>()
   readonly #typos = new Map<CompiledPolicy, boolean>()
 
-  constructor(policies: readonly NetworkPolicy[], namespaces: readonly Namespace[], pods: readonly Pod[] = []) {
+  /** On the nodes in `unenforced`, no policy applies to a pod. */
+  constructor(
+    policies: readonly NetworkPolicy[],
+    namespaces: readonly Namespace[],
+    pods: readonly Pod[] = [],
+    unenforced?: ReadonlySet<string>,
+  ) {
+    this.#unenforced = unenforced
     for (const policy of policies) this.#sources.set(compilePolicy(policy), policy)
     this.all = [...this.#sources.keys()]
     this.#byNamespace = groupBy(this.all, ({ namespace }) => [namespace])
@@ -67,8 +75,14 @@ export class PolicySet {
   of(pod: Pod, address: string = pod.status?.podIP ?? ''): PeerGroup {
     const { name, namespace = '', labels } = pod.metadata
     if (pod.spec?.hostNetwork) return addressPeer(address)
-    const policies = this.in(namespace).filter(({ selects }) => matchesSelector(selects, labels))
+    const policies = this.isEnforcedOn(pod)
+      ? this.in(namespace).filter(({ selects }) => matchesSelector(selects, labels))
+      : []
     return { ...this.#peerOf(pod), key: `${namespace}/${name}`, name, address, policies, set: this, count: 1 }
+  }
+
+  isEnforcedOn(pod: Pod): boolean {
+    return !this.#unenforced?.has(pod.spec?.nodeName ?? '')
   }
 
   in(namespace: string): readonly CompiledPolicy[] {

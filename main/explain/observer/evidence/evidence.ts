@@ -1,4 +1,5 @@
 import type { Caller, CallFailure, FailingCall, LabEvidence, SeenCall } from '../../../../preload/contract/evidence.ts'
+import type { NetworkPluginChange } from '../../../api/kinds/networking/policy-enforcement.ts'
 import type { ObjectChange } from '../../../api/contracts/object-change.ts'
 import type { WebhookCall } from '../../../api/contracts/webhook-call.ts'
 import type { CacheChange } from '../../../control-plane/apiserver/storage/cache-change.ts'
@@ -45,6 +46,7 @@ export class Evidence {
   readonly #mutations = new PodMutations()
   readonly #refused: RefusedWrites
   readonly #overwrites: Overwrites
+  readonly #networkPlugins = new Map<string, string>()
   readonly #stops: readonly (() => void)[]
 
   constructor(network: Network, objects: ServedObjects) {
@@ -76,6 +78,11 @@ export class Evidence {
       trace.on<FailureReport>('object-failure', (_, report) => {
         if (this.#failures.record(report)) notify(this.listeners)
       }),
+      trace.on<NetworkPluginChange>('network-plugin', (_, { node, plugin }) => {
+        if (plugin === undefined) this.#networkPlugins.delete(node)
+        else this.#networkPlugins.set(node, plugin)
+        notify(this.listeners)
+      }),
       trace.on<CacheChange>('cache-change', (_, change) => this.#cacheChanged(change)),
     ]
   }
@@ -88,6 +95,7 @@ export class Evidence {
       refusedWrites: this.#refused.list(),
       overwrites: this.#overwrites.list(),
       interruptedPods: this.interruptedPods.list(),
+      networkPlugins: Object.fromEntries(this.#networkPlugins),
       goodRuns: this.#goodRuns.list(),
     }
   }

@@ -8,6 +8,8 @@ import {
   type Direction,
   type PolicyPeer,
 } from '../../../api/kinds/networking/policy-rules.ts'
+import { enforcesPolicies, type NetworkPluginChange } from '../../../api/kinds/networking/policy-enforcement.ts'
+import type { Machine } from '../../../kernel/machine.ts'
 import { keyOf } from '../../../api/machinery/object.ts'
 
 /** Indexed lookups of the cluster state that NetworkPolicy evaluation needs. */
@@ -26,6 +28,8 @@ export interface PolicyState {
  */
 class NodePolicies {
   facts: PolicyState | undefined
+  /** The node's CNI type. Undefined for the lab's built-in network. */
+  plugin: string | undefined
   readonly #stack: NetworkStack
   readonly #selecting = new WeakMap<
     Pod,
@@ -73,7 +77,7 @@ class NodePolicies {
 
   #evaluate(facts: PolicyState, direction: Direction, flow: Flow, sourceAddress: string): Verdict {
     const nearAddress = direction === 'ingress' ? flow.destination.address : sourceAddress
-    const pod = this.#podAt(facts, nearAddress)
+    const pod = enforcesPolicies(this.plugin) && this.#podAt(facts, nearAddress)
     if (!pod) return 'accept'
     const selecting = this.#selectingOf(facts, pod)
     if (selecting.length === 0) return 'accept'
@@ -136,6 +140,14 @@ export const hasNoPodObject = (stack: NetworkStack): boolean => clientPods.has(s
 
 /** The pod that `treatAsPod` was given. */
 export const standInPodOf = (stack: NetworkStack): Pod | undefined => clientPods.get(stack)
+
+/** Makes a node enforce NetworkPolicies only if its network plugin does. */
+export function followNetworkPlugin({ name, stack, kernel }: Machine, plugin: string | undefined): void {
+  if (installed.get(stack)?.plugin === plugin) return
+  policiesOf(stack).plugin = plugin
+  const change: NetworkPluginChange = { name: 'network-plugin', node: name, plugin }
+  kernel.trace.emit(kernel.trace.current, change)
+}
 
 const installed = new WeakMap<NetworkStack, NodePolicies>()
 

@@ -12,6 +12,7 @@ import { type DaemonHost, daemonDecided } from '../daemon-host.ts'
 import type { NodePodNetwork } from '../pod-network.ts'
 import { policiesOf, type PolicyState } from './node-policies.ts'
 import { compilePolicy, type CompiledPolicy } from '../../../api/kinds/networking/policy-rules.ts'
+import { enforcesPolicies } from '../../../api/kinds/networking/policy-enforcement.ts'
 import { dropsPolicy, enforcesPolicy } from './policy-decisions.ts'
 import type { OwnDecision } from '../../../api/machinery/component-record.ts'
 import { matchesSelector } from '../../../api/machinery/labels.ts'
@@ -91,7 +92,8 @@ export class PolicyAgent implements PolicyState {
   }
 
   view(): object {
-    const policies = [...this.#byNamespace.values()].flatMap((each) => each.policies)
+    const isEnforced = enforcesPolicies(policiesOf(this.#host.stack).plugin)
+    const policies = isEnforced ? [...this.#byNamespace.values()].flatMap((each) => each.policies) : []
     return {
       policies: policies.slice(0, 500).map(({ namespace, name, ingress, egress }) => ({
         namespace,
@@ -120,7 +122,8 @@ export class PolicyAgent implements PolicyState {
 
   /** Tells the stories of a change, once the pods are known. What the agent finds at its start is no change. */
   #record(policy: CompiledPolicy, decide: (policy: CompiledPolicy, pods: readonly Pod[]) => OwnDecision): void {
-    if (policiesOf(this.#host.stack).facts !== this) return
+    const { facts, plugin } = policiesOf(this.#host.stack)
+    if (facts !== this || !enforcesPolicies(plugin)) return
     const spanId = this.#host.kernel.trace.current
     void this.#informers.whenSynced().then(() => {
       const pods = this.#pods?.list(policy.namespace) ?? []

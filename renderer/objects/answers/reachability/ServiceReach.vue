@@ -6,24 +6,26 @@ import { peerText } from '../../../../main/explain/diagnosis/judges/policy-text.
 import PodChip from '../../../dashboards/picture/PodChip.vue'
 import type { ApiObject, ObjectReference } from '../../../../main/explain/objects/object.ts'
 import ObjectLink from '../../../shared/components/ObjectLink.vue'
+import { useEvidence } from '../../../shared/stores/evidence.ts'
 import { useLab } from '../../../shared/stores/lab.ts'
 import { backendsOf } from '../../candidates/service-backends.ts'
 import { useLists } from '../../parts/use-lists.ts'
 import AnswerFrame from '../frame/AnswerFrame.vue'
 import FirstFew from '../frame/FirstFew.vue'
-import { enforcementGaps } from './enforcement.ts'
+import { enforcementGaps, unenforcedText } from './enforcement.ts'
 import PeerNames from './PeerNames.vue'
 import { accessVerdict, isClosed, portAccess, ServiceAccess } from './service-access.ts'
 
 /** Who the policies let through to a Service's endpoints, on each of its target ports. */
 const props = defineProps<{ object: ApiObject }>()
 const lab = useLab()
+const evidence = useEvidence()
 const { reader, loading, gaps: listGaps } = useLists()
 const home = props.object.metadata.namespace ?? ''
 const service = computed(() => toRaw(props.object) as Service)
 
 const ports = computed(() => {
-  const access = new ServiceAccess(service.value, reader)
+  const access = new ServiceAccess(service.value, reader, evidence.unenforced)
   return (service.value.spec?.ports ?? []).map((port) => {
     const { protocol = 'TCP' } = port
     const { all, cluster } = backendsOf(service.value, port, reader)
@@ -45,12 +47,11 @@ const obstacle = computed(() => {
 const worst = computed(
   () => ports.value.find(({ isShut }) => isShut) ?? ports.value.find(({ denied }) => denied.length) ?? ports.value[0],
 )
-const gaps = computed(() => {
-  const nodes = ports.value.flatMap(({ targets }) =>
-    targets.flatMap(({ backends }) => backends.map(({ node }) => node)),
-  )
-  return [...listGaps.value, ...enforcementGaps(nodes)]
-})
+const nodes = computed(() =>
+  ports.value.flatMap(({ targets }) => targets.flatMap(({ backends }) => backends.map(({ node }) => node))),
+)
+const verdict = computed(() => `${worst.value?.verdict ?? ''} ${unenforcedText(nodes.value)}`.trim())
+const gaps = computed(() => [...listGaps.value, ...enforcementGaps(nodes.value)])
 const policyLink = ({ namespace, name }: CompiledPolicy): ObjectReference => ({
   group: 'networking.k8s.io',
   kind: 'NetworkPolicy',
@@ -63,7 +64,7 @@ const admitted = ({ ingress, namespace }: CompiledPolicy, rule: number): string 
 
 <template>
   <AnswerFrame
-    :verdict="obstacle || (worst?.verdict ?? '')"
+    :verdict="obstacle || verdict"
     :mark="!obstacle && worst?.isShut ? 'failed' : undefined"
     :loading="loading"
     :gaps="gaps"

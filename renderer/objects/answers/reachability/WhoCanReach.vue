@@ -10,12 +10,13 @@ import WireLayer from '../../../dashboards/picture/WireLayer.vue'
 import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import ObjectLink from '../../../shared/components/ObjectLink.vue'
 import { counted, countText } from '../../../../main/text/number.ts'
+import { useEvidence } from '../../../shared/stores/evidence.ts'
 import { useLab } from '../../../shared/stores/lab.ts'
 import { useLists } from '../../parts/use-lists.ts'
 import AnswerFrame from '../frame/AnswerFrame.vue'
 import { checkConnection } from './connection.ts'
 import ConnectionCheck from './ConnectionCheck.vue'
-import { enforcementGaps } from './enforcement.ts'
+import { enforcementGaps, unenforcedText } from './enforcement.ts'
 import { Peers } from './peers.ts'
 import PolicySide from './PolicySide.vue'
 import { sideOf } from './sides.ts'
@@ -23,6 +24,7 @@ import { sideOf } from './sides.ts'
 /** The policies of a pod, or of one that a NetworkPolicy selects. */
 const props = defineProps<{ object: ApiObject }>()
 const lab = useLab()
+const evidence = useEvidence()
 const { reader, loading, gaps: listGaps } = useLists()
 const home = props.object.metadata.namespace ?? ''
 const pods = computed(() => (reader.listOf('Pod') ?? []) as readonly Pod[])
@@ -30,7 +32,13 @@ const policies = computed(
   () => reader.listOf('NetworkPolicy.networking.k8s.io') as readonly NetworkPolicy[] | undefined,
 )
 const peers = computed(
-  () => new Peers(policies.value ?? [], (reader.listOf('Namespace') ?? []) as readonly Namespace[], pods.value),
+  () =>
+    new Peers(
+      policies.value ?? [],
+      (reader.listOf('Namespace') ?? []) as readonly Namespace[],
+      pods.value,
+      evidence.unenforced,
+    ),
 )
 
 const candidates = computed(() => {
@@ -72,7 +80,7 @@ const verdict = computed(() => {
   const share = `${countText(ingress.allowedPods)} of ${counted(total, 'other pod')}`
   return [
     own.address ? '' : 'It has no IP address yet.',
-    own.policies.length === 0 ? 'No NetworkPolicy selects it.' : '',
+    unenforcedText([pod.value?.spec?.nodeName]) || (own.policies.length === 0 ? 'No NetworkPolicy selects it.' : ''),
     total === 0
       ? 'No other pod has an address.'
       : `${share} may reach it, and it may reach ${egress.allowedPods > 0 ? countText(egress.allowedPods) : 'none'} of them.`,

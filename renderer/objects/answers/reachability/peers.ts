@@ -27,8 +27,13 @@ export class Peers extends PolicySet {
   #blocks: readonly CompiledPeer[] = []
   #traits = new WeakMap<Pod, { readonly key: string; readonly workload: string }>()
 
-  constructor(policies: readonly NetworkPolicy[], namespaces: readonly Namespace[], pods?: readonly Pod[]) {
-    super(policies, namespaces, pods)
+  constructor(
+    policies: readonly NetworkPolicy[],
+    namespaces: readonly Namespace[],
+    pods?: readonly Pod[],
+    unenforced?: ReadonlySet<string>,
+  ) {
+    super(policies, namespaces, pods, unenforced)
     this.everyPolicy = { policies: this.all }
     for (const policy of this.all)
       for (const peer of [...peersOf(policy), { pods: policy.selects }])
@@ -72,6 +77,7 @@ export class Peers extends PolicySet {
       const { name, namespace, labels = {}, ownerReferences } = pod.metadata
       const key = JSON.stringify([
         namespace,
+        this.isEnforcedOn(pod),
         Object.entries(labels).filter(([label]) => this.#labelKeys.has(label)),
         containersOf(pod).flatMap(({ ports = [] }) => ports.filter((port) => port.name)),
         this.#blocks.map((block) => allowsPeer([block], '', { address: pod.status?.podIP ?? '' })),

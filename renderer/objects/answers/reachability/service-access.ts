@@ -38,7 +38,7 @@ export class ServiceAccess {
   readonly #reader: ObjectReader
   readonly #service: Service
 
-  constructor(service: Service, reader: ObjectReader) {
+  constructor(service: Service, reader: ObjectReader, unenforced?: ReadonlySet<string>) {
     const policies = (reader.listOf('NetworkPolicy.networking.k8s.io') ?? []) as readonly NetworkPolicy[]
     this.hasPolicies = policies.length > 0
     const namespaces = (this.hasPolicies && reader.listOf('Namespace')) || []
@@ -46,6 +46,7 @@ export class ServiceAccess {
       policies,
       namespaces as readonly Namespace[],
       reader.listOf('Pod') as readonly Pod[] | undefined,
+      unenforced,
     )
     this.#reader = reader
     this.#service = service

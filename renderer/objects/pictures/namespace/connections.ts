@@ -86,10 +86,15 @@ export class EdgePolicies {
   /** Has every policy, so that `Peers` tells apart the pods that any ipBlock does. */
   readonly #everyPolicy: PeerGroup
 
-  constructor(namespace: string, policies: readonly ApiObject[], namespaces: readonly ApiObject[]) {
+  constructor(
+    namespace: string,
+    policies: readonly ApiObject[],
+    namespaces: readonly ApiObject[],
+    unenforced?: ReadonlySet<string>,
+  ) {
     this.#namespace = namespace
     this.#policies = policies as readonly (ApiObject & NetworkPolicy)[]
-    this.#peers = new Peers(this.#policies, namespaces as readonly Namespace[])
+    this.#peers = new Peers(this.#policies, namespaces as readonly Namespace[], [], unenforced)
     this.#everyPolicy = { ...unnamedAddress, policies: this.#peers.all }
   }
 

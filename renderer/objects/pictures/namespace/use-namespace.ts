@@ -58,7 +58,7 @@ export function useNamespace(namespace: () => ApiObject): LiveNamespace {
   const defaults = computed(() => defaultsOf(namespace(), reader))
   const policies = computed(() => {
     const all = reader.listOf('NetworkPolicy.networking.k8s.io')
-    return all && new EdgePolicies(name, all, reader.listOf('Namespace') ?? [])
+    return all && new EdgePolicies(name, all, reader.listOf('Namespace') ?? [], evidence.unenforced)
   })
   // Keeps its identity, so that the clock's ticks do not redraw the picture.
   const lookups = computed<readonly FailingCall[]>((before) => {

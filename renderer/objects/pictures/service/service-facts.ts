@@ -13,6 +13,8 @@ export interface ServiceFacts {
   readonly routing?: RoutingState | undefined
   /** Null in a lab without a cloud provider. */
   readonly cloud?: Pick<CloudView, 'loadBalancers'> | null | undefined
+  /** The nodes on which NetworkPolicies have no effect. */
+  readonly unenforced?: ReadonlySet<string>
   readonly finding?: Diagnosis | undefined
 }
 

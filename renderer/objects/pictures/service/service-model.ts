@@ -39,7 +39,7 @@ export interface PortModel {
 export function portModels(facts: ServiceFacts): PortModel[] {
   const { service, reader } = facts
   const { type, ports = [] } = service.spec ?? {}
-  const access = new ServiceAccess(service, reader)
+  const access = new ServiceAccess(service, reader, facts.unenforced)
   const selected = selectedPods(service, reader)
   const pods = selected.map(({ pod }) => pod)
   const allRoutes = routesTo(facts)

@@ -4,6 +4,7 @@ import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import { whyUnavailable } from '../../../shared/bridge/availability.ts'
 import { useLatest } from '../../../shared/bridge/stream.ts'
 import { useComponents } from '../../../shared/stores/components.ts'
+import { useEvidence } from '../../../shared/stores/evidence.ts'
 import { useLab } from '../../../shared/stores/lab.ts'
 import { useRouting } from '../../../shared/stores/routing.ts'
 import { useTopic } from '../../../shared/stores/topic.ts'
@@ -19,6 +20,7 @@ export function useServiceFacts(object: () => ApiObject): {
   const lab = useLab()
   const routing = useRouting()
   const components = useComponents()
+  const evidence = useEvidence()
   const lists = useLists()
   const service = computed(() => toRaw(object()) as Service)
   const isBalanced = computed(() => service.value.spec?.type === 'LoadBalancer')
@@ -50,6 +52,7 @@ export function useServiceFacts(object: () => ApiObject): {
       network: network.value.value ?? undefined,
       routing: routing.state,
       cloud: hasNoCloud.value ? null : cloud.value.value,
+      unenforced: evidence.unenforced,
       finding: finding.value,
     })),
     loading: computed(() => lists.loading.value || isWaiting.value),
