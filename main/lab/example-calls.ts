@@ -4,6 +4,7 @@ import { rethrow } from './errors/rethrow.ts'
 import { LabUsageError } from './errors/usage-error.ts'
 import type { Lab } from './lifecycle/lab.ts'
 import { editedExampleFiles, restoreExampleFiles } from './store/example-files.ts'
+import { trashShop } from './store/example-trash.ts'
 
 export function exampleCalls(shown: () => Lab): Pick<LabServices['calls'], keyof ExampleCalls> {
   const withFiles = <T>(use: (workspace: string, product: string) => Promise<T>): Promise<T> => {
@@ -13,6 +14,13 @@ export function exampleCalls(shown: () => Lab): Pick<LabServices['calls'], keyof
   }
   return {
     'example.editedFiles': () => withFiles(editedExampleFiles),
-    'example.restoreFiles': () => withFiles(restoreExampleFiles).then(() => null),
+    'example.restoreFiles': () => {
+      const { folder, options } = shown()
+      return withFiles(async (workspace, product) => {
+        if ((await editedExampleFiles(workspace, product)).length > 0) trashShop(options.home, folder, options.name)
+        await restoreExampleFiles(workspace, product)
+        return null
+      })
+    },
   }
 }

@@ -43,6 +43,7 @@ const groupNeeds: Readonly<Record<GroupOf<CallName>, HostFeature | null>> = {
   terminal: null,
   time: null,
   traffic: null,
+  trash: null,
   workspace: null,
 }
 

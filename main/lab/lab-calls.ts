@@ -2,6 +2,8 @@ import type { LabCalls, LabState, NewKindLab, NewLab } from '../../preload/contr
 import type { LabServices } from '../../preload/contract/services.ts'
 import { missingOn, onlyLabWorkersMax } from '../../preload/contract/hosts.ts'
 import type { ClusterSpec } from '../cluster/spec/spec.ts'
+import { Checkpoints } from './checkpoints/checkpoints.ts'
+import { checkpointsOf } from './checkpoints/requests.ts'
 import type { CurrentLab } from './lifecycle/current-lab.ts'
 import { defaultSpec } from './specs/default-spec.ts'
 import { Lab } from './lifecycle/lab.ts'
@@ -45,7 +47,10 @@ export function labCalls(current: CurrentLab<Lab>, settings: SettingsFile): Call
     own.create()
     await current.leave()
     if (!own.options.ephemeral) {
-      own.erase()
+      await eraseCluster(own, 'a new cluster replaced it').catch((error: unknown) => {
+        current.launch()
+        throw error
+      })
       own.setSpec(spec)
       own.release()
     }
@@ -62,7 +67,7 @@ export function labCalls(current: CurrentLab<Lab>, settings: SettingsFile): Call
   const change = (work: (lab: Lab) => Promise<void>): Promise<LabState> =>
     current.exclusive(work).then(() => current.state, rethrow)
   const ready = (): Promise<LabState> => current.ready().catch((error: Error) => rethrow(current.lab.error ?? error))
-  const restart = (safe: boolean, work?: (lab: Lab) => void): Promise<LabState> =>
+  const restart = (safe: boolean, work?: (lab: Lab) => Promise<void>): Promise<LabState> =>
     change((lab) => {
       lab.safe = safe
       return whileStopped(() => work?.(lab))
@@ -72,7 +77,7 @@ export function labCalls(current: CurrentLab<Lab>, settings: SettingsFile): Call
     'lab.list': () => store.list(),
     'lab.restart': () => restart(false),
     'lab.safeStart': () => restart(true),
-    'lab.reset': () => restart(false, (lab) => lab.erase()),
+    'lab.reset': () => restart(false, (lab) => eraseCluster(lab, 'its reset')),
     'lab.create': (request) =>
       change(async () => {
         // Looking at the example must not cost the user their only lab.
@@ -125,10 +130,19 @@ export function labCalls(current: CurrentLab<Lab>, settings: SettingsFile): Call
         const spec = withoutWorker(lab.spec, node)
         const { bridge } = lab
         if (!bridge) throw new LabUsageError('start the lab before removing a worker')
+        await checkpointsOf(current).keepCluster(`node "${node}" was removed`)
         await unlessBlocked(lab, () => deleteNode(bridge, node))
         await whileStopped(() => lab.setSpec(spec))
       }),
   }
+}
+
+/** Erases a stopped lab's cluster. A stored one goes into Recently deleted, as its state `before` this change. */
+async function eraseCluster(lab: Lab, before: string): Promise<void> {
+  lab.acquire()
+  const spec = { ...lab.spec, name: lab.options.name }
+  if (!lab.options.ephemeral) await new Checkpoints(lab.folder).removeCluster(spec, before)
+  lab.erase()
 }
 
 async function specOf(request: NewLab | NewKindLab): Promise<ClusterSpec> {

@@ -1,10 +1,18 @@
 import type { BroughtBack } from '../../preload/contract/trash.ts'
+import type * as labWays from './checkpoints/ways-back.ts'
 import { LabUsageError } from './errors/usage-error.ts'
 import type { Returning, WayBack } from './lifecycle/way-back.ts'
 import { Trash } from './store/trash.ts'
 
+const ofLabs = (): Promise<typeof labWays> => import('./checkpoints/ways-back.ts')
+
 /** The way back for each kind of entry in Recently deleted. Each loads its code when it is used. */
-const waysBack: Readonly<Record<string, () => Promise<WayBack>>> = {}
+const waysBack: Readonly<Record<string, () => Promise<WayBack>>> = {
+  lab: async () => (await ofLabs()).bringBackLab,
+  'lab-state': async () => (await ofLabs()).bringBackState,
+  checkpoint: async () => (await ofLabs()).bringBackCheckpoint,
+  'shop-files': async () => (await ofLabs()).bringBackShop,
+}
 
 /** Brings an entry back, for the window and for `orrery lab`. */
 export function bringBack(home: string, id: string, current?: Returning['current']): Promise<BroughtBack> {

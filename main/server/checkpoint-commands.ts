@@ -1,15 +1,15 @@
 import { existsSync, statSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
-import { undoCheckpoint, type CopyReport } from '../../preload/contract/checkpoints.ts'
+import type { CopyReport } from '../../preload/contract/checkpoints.ts'
 import { Checkpoints } from '../lab/checkpoints/checkpoints.ts'
-import { askHolder } from '../lab/checkpoints/control.ts'
-import { perform, type CheckpointRequest } from '../lab/checkpoints/requests.ts'
+import type { CheckpointRequest } from '../lab/checkpoints/requests.ts'
+import { sendRequest } from '../lab/checkpoints/send-request.ts'
 import { homeFolder } from '../lab/host/paths.ts'
 import type { LabStore } from '../lab/store/lab-store.ts'
-import { lockHolder, lockLab } from '../lab/store/lock.ts'
 import { LabUsageError } from '../lab/errors/usage-error.ts'
-import { formatTable } from './table.ts'
+import { formatTable, sizeCell, timeCell } from './table.ts'
+import { undoAdvice } from './trash-commands.ts'
 
 const text = { type: 'string' } as const
 const toggle = { type: 'boolean' } as const
@@ -18,38 +18,37 @@ const portNote = "Its port accepts the cluster's tokens and certificates, unless
 
 /** Subcommands of `orrery lab`. Each returns what to print. */
 export const checkpointCommands: Readonly<Record<string, (store: LabStore, args: string[]) => Promise<string>>> = {
-  async save(store, args) {
+  async save(_store, args) {
     const { values, positionals } = parseArgs({ args, allowPositionals, options: { force: toggle } })
     const [lab, name] = operands(positionals, 'save', 'NAME', 'CHECKPOINT')
-    const report = await send(store, lab, { action: 'save', name, replace: values.force })
-    return `${reportText(report)}checkpoint "${name}" of lab "${lab}" saved\n`
+    const report = await send(lab, { action: 'save', name, replace: values.force })
+    const replaced = report.undo ? `; to get the old one: orrery lab bring-back ${report.undo}` : ''
+    return `${reportText(report)}checkpoint "${name}" of lab "${lab}" saved${replaced}\n`
   },
 
-  async restore(store, args) {
+  async restore(_store, args) {
     const [lab, name] = operands(parseArgs({ args, allowPositionals }).positionals, 'restore', 'NAME', 'CHECKPOINT')
-    await send(store, lab, { action: 'restore', name })
-    return `lab "${lab}" restored to "${name}"; to undo: orrery lab restore ${lab} ${undoCheckpoint}\n`
+    const { undo } = await send(lab, { action: 'restore', name })
+    return `lab "${lab}" restored to "${name}"${undoAdvice(undo)}\n`
   },
 
   async checkpoints(store, args) {
-    const { values, positionals } = parseArgs({ args, allowPositionals, options: { json: toggle, delete: text } })
+    const options = { json: toggle, delete: text, permanently: toggle }
+    const { values, positionals } = parseArgs({ args, allowPositionals, options })
     const [lab] = operands(positionals, 'checkpoints', 'NAME')
     if (values.delete !== undefined) {
-      await send(store, lab, { action: 'delete', name: values.delete })
-      return `checkpoint "${values.delete}" deleted\n`
+      const { undo } = await send(lab, { action: 'delete', name: values.delete, permanently: values.permanently })
+      return `checkpoint "${values.delete}" deleted${undoAdvice(undo)}\n`
     }
+    if (values.permanently) throw new LabUsageError('--permanently needs --delete CHECKPOINT')
     const list = await new Checkpoints(store.folderOf(lab)).list()
     if (values.json) return `${JSON.stringify(list, null, 2)}\n`
     if (list.length === 0) return `No checkpoints. Save one with: orrery lab save ${lab} CHECKPOINT\n`
-    const rows = list.map(({ name, savedAt, bytes }) => [
-      name,
-      new Date(savedAt).toISOString().replace(/\.\d+/, ''),
-      `${(bytes / 1024 ** 2).toFixed(1)} MiB`,
-    ])
+    const rows = list.map(({ name, savedAt, bytes }) => [name, timeCell(savedAt), sizeCell(bytes)])
     return formatTable(['NAME', 'SAVED', 'SIZE'], rows)
   },
 
-  async export(store, args) {
+  async export(_store, args) {
     const { values, positionals } = parseArgs({ args, allowPositionals, options: { checkpoint: text, force: toggle } })
     const [lab, path] = operands(positionals, 'export', 'NAME', 'FILE')
     const file = resolve(path)
@@ -57,7 +56,7 @@ export const checkpointCommands: Readonly<Record<string, (store: LabStore, args:
     const existing = statSync(file, { throwIfNoEntry: false })
     if (existing && !existing.isFile()) throw new LabUsageError(`${path} is not a regular file`)
     if (existing && !values.force) throw new LabUsageError(`${path} already exists; --force replaces it`)
-    const report = await send(store, lab, { action: 'export', file, name: values.checkpoint })
+    const report = await send(lab, { action: 'export', file, name: values.checkpoint })
     return `${reportText(report)}lab "${lab}" exported to ${path}; the file contains its Secrets and private keys\n`
   },
 
@@ -93,13 +92,6 @@ function reportText({ skipped, notes }: CopyReport): string {
   return [...skipped.map((each) => `left out: ${JSON.stringify(each)}`), ...notes].map((line) => `${line}\n`).join('')
 }
 
-async function send(store: LabStore, lab: string, request: CheckpointRequest): Promise<CopyReport> {
-  const folder = store.folderOf(lab)
-  const holder = lockHolder(homeFolder(), lab)
-  if (holder !== undefined) {
-    const { skipped, notes = [] } = await askHolder(folder, lab, holder, request)
-    return { skipped, notes }
-  }
-  const release = lockLab(homeFolder(), lab)
-  return { skipped: await perform(new Checkpoints(folder), request).finally(release), notes: [] }
+function send(lab: string, request: CheckpointRequest): Promise<CopyReport> {
+  return sendRequest(homeFolder(), lab, request)
 }

@@ -1,11 +1,13 @@
 import { parseArgs } from 'node:util'
 import type { LabSummary } from '../../preload/contract/lab.ts'
+import { trashLimits } from '../../preload/contract/trash.ts'
 import { homeFolder } from '../lab/host/paths.ts'
 import { LabStore } from '../lab/store/lab-store.ts'
 import { LabUsageError } from '../lab/errors/usage-error.ts'
 import { parseServeFlags, UsageError } from '../lab/flags.ts'
 import { checkpointCommands } from './checkpoint-commands.ts'
 import { formatTable } from './table.ts'
+import { reportingDrops, trashCommands, undoAdvice } from './trash-commands.ts'
 import { errorText } from '../lab/errors/error-text.ts'
 
 export const usage = `Manage stored labs. Start one with "orrery serve --lab NAME", or open it in the window.
@@ -13,12 +15,16 @@ export const usage = `Manage stored labs. Start one with "orrery serve --lab NAM
 Usage:
   orrery lab list [--json]
   orrery lab create NAME [flags]
-  orrery lab delete NAME           deletes the cluster, the workspace folder and the checkpoints
+  orrery lab delete NAME [--permanently]
+
+Recently deleted keeps what you delete or replace for ${trashLimits.days} days, unless you give --permanently:
+  orrery lab deleted [--json] [--erase ID]
+  orrery lab bring-back ID [--json]
 
 Checkpoints, of a running or stopped lab:
   orrery lab save NAME CHECKPOINT [--force]
   orrery lab restore NAME CHECKPOINT
-  orrery lab checkpoints NAME [--json] [--delete CHECKPOINT]
+  orrery lab checkpoints NAME [--json] [--delete CHECKPOINT [--permanently]]
   orrery lab export NAME FILE [--checkpoint CHECKPOINT] [--force]
   orrery lab import NAME FILE [--trust]
   orrery lab trust NAME            lets an imported lab's webhooks reach outside the lab, and a lab's port
@@ -44,7 +50,7 @@ const createFlags = {
 /** `orrery lab`. Exit codes: 0 done, 1 I/O error, 2 invalid request. */
 export async function labCommand(argv: readonly string[]): Promise<number> {
   try {
-    process.stdout.write(await run(argv))
+    process.stdout.write(await reportingDrops(() => run(argv)))
     return 0
   } catch (error) {
     const { message, code } = error as NodeJS.ErrnoException
@@ -74,10 +80,13 @@ async function run(argv: readonly string[]): Promise<string> {
     return `lab "${name}" created; start it with: orrery serve --lab ${name}\n${notes}`
   }
   if (command === 'delete') {
-    const name = oneName(parseArgs({ args, allowPositionals: true }).positionals)
-    await store.delete(name)
-    return `lab "${name}" deleted\n`
+    const { values, positionals } = parseArgs({ args, options: { permanently: toggle }, allowPositionals: true })
+    const name = oneName(positionals)
+    if (!values.permanently) return `lab "${name}" deleted${undoAdvice(await store.delete(name))}\n`
+    await store.erase(name)
+    return `lab "${name}" deleted for good\n`
   }
+  if (Object.hasOwn(trashCommands, command)) return trashCommands[command]!(args)
   if (Object.hasOwn(checkpointCommands, command)) return checkpointCommands[command]!(store, args)
   throw new LabUsageError(`unknown command ${JSON.stringify(command)}; "orrery lab help" lists the commands`)
 }

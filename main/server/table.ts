@@ -11,3 +11,6 @@ export function formatTable(header: readonly string[], cells: readonly (readonly
       .trimEnd()
   return `${[header, ...rows].map(line).join('\n')}\n`
 }
+
+export const timeCell = (ms: number): string => new Date(ms).toISOString().replace(/\.\d+/, '')
+export const sizeCell = (bytes: number): string => `${(bytes / 1024 ** 2).toFixed(1)} MiB`

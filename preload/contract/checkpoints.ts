@@ -5,7 +5,7 @@ export interface CheckpointSummary {
   readonly bytes: number
 }
 
-/** A restore saves the state that it replaces under this name. */
+/** Names the state that the latest restore replaced, for as long as Recently deleted holds it. */
 export const undoCheckpoint = 'before-restore'
 /** Limits on the unpacked size of an exported lab. */
 export const archiveLimits = { bytes: 2 * 1024 ** 3, entries: 50_000 }
@@ -13,10 +13,12 @@ export const labExtension = '.orrery'
 
 /** What a checkpoint or an export lacks. */
 export interface CopyReport {
-  /** The paths of links and unportable names. */
+  /** The paths of links, unportable names, Git's settings and hooks, and the history that did not fit. */
   readonly skipped: readonly string[]
   /** Sentences about faults that the copy starts without, such as a powered-off node. */
   readonly notes: readonly string[]
+  /** The id of the entry of Recently deleted that holds what the action replaced. */
+  readonly undo?: string | undefined
 }
 
 export interface ExportedLab extends CopyReport {
@@ -37,7 +39,8 @@ export interface CheckpointCalls {
   'checkpoint.save': Call<{ name: string; replace?: boolean }, CopyReport>
   /** Resolves when the lab has restarted. */
   'checkpoint.restore': Call<{ name: string }>
-  'checkpoint.delete': Call<{ name: string }>
+  /** Moves it into Recently deleted, which a full disk refuses. `permanently` keeps nothing, and works there too. */
+  'checkpoint.delete': Call<{ name: string; permanently?: boolean }>
   /** Packs a checkpoint, or the current state, where the desktop app's dialog says or else for download. Null after Cancel. */
   'checkpoint.export': Call<{ name?: string }, ExportedLab | null>
   'checkpoint.download': Call<{ id: string; offset: number }, { data: string }>

@@ -36,7 +36,7 @@ export interface BroughtBack {
   /** The lab that it is now, or that it is in. */
   readonly lab?: string
   /** The id of the entry that holds what it replaced. */
-  readonly undo?: string
+  readonly undo?: string | undefined
 }
 
 export interface TrashCalls {

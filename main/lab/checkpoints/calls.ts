@@ -44,7 +44,7 @@ export function checkpointCalls(
     'checkpoint.list': () => new Checkpoints(current.lab.folder).list(),
     'checkpoint.save': ({ name, replace }) => perform({ action: 'save', name, replace }).catch(rethrow),
     'checkpoint.restore': ({ name }) => done(perform({ action: 'restore', name })),
-    'checkpoint.delete': ({ name }) => done(perform({ action: 'delete', name })),
+    'checkpoint.delete': ({ name, permanently }) => done(perform({ action: 'delete', name, permanently })),
     'checkpoint.export': ({ name }) => exportLab(name).catch(rethrow),
     'checkpoint.download': ({ id, offset }) => transfers.read(id, offset).then((data) => ({ data }), rethrow),
     'checkpoint.trust': ({ lab }) => done(store.trust(lab)),

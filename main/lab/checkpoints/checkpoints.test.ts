@@ -10,6 +10,7 @@ import { headerBlocks, writeTar } from '../../kernel/tar/writer.ts'
 import { defaultSpec } from '../specs/default-spec.ts'
 import { LabStore } from '../store/lab-store.ts'
 import { prepareFolder } from '../store/prepare-folder.ts'
+import { Trash } from '../store/trash.ts'
 import { extractArchive } from './archive.ts'
 import { Checkpoints } from './checkpoints.ts'
 import { importLab } from './import-lab.ts'
@@ -80,7 +81,8 @@ test('a restore that is interrupted at any rename is undone or completed at the 
     )
     rename.mockImplementation(real)
     prepareFolder(path('a'))
-    expect(contents(contents() === 'old' ? 'a/checkpoints/before-restore' : 'a')).toBe(`new ${step}`)
+    const replaced = `../trash/${new Trash(home).list().entries[0]?.id}/content`
+    expect(contents(contents() === 'old' ? replaced : 'a')).toBe(`new ${step}`)
   }
   expect(rename.mock.results.some(({ type }) => type === 'throw')).toBe(true)
 })
@@ -107,8 +109,8 @@ test('an import equals the export, and is untrusted until the user trusts it', a
   const large = randomBytes(300_000).toString('hex')
   fill(large)
   write('a/workspace/empty', '')
-  write('a/workspace/.git/config', '')
-  expect(await checkpoints.export(file)).toEqual(['workspace/.git'])
+  write('a/workspace/nul', '')
+  expect(await checkpoints.export(file)).toEqual(['workspace/nul'])
   await importLab(store, file, 'b')
   await store.duplicate('b', 'c')
   expect([contents('c'), read('c/workspace/empty')]).toEqual([large, ''])

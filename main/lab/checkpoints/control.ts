@@ -66,6 +66,7 @@ interface Answer extends ReadAnswer {
   readonly skipped: readonly string[]
   /** Absent from the replies of older releases. */
   readonly notes?: readonly string[]
+  readonly undo?: string | undefined
   readonly addons?: AddonState[]
   /** For an assistant. */
   readonly text?: string
@@ -187,7 +188,7 @@ export async function askHolder(
 }
 
 function afterInterruption(lab: string, { action }: CheckpointRequest): string {
-  if (action === 'restore' || action === 'export') return 'run the command again'
+  if (action === 'restore' || action === 'replace' || action === 'export') return 'run the command again'
   return `check the result with: orrery lab checkpoints ${lab}`
 }
 

@@ -8,9 +8,12 @@ import { readPortAccess, updatePortAccess } from '../../cluster-thread/port-acce
 import { recordingFolder, untrustedFile } from '../../cluster-thread/storage-layout.ts'
 import { labNameProblem } from '../host/paths.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
-import { privateFolders } from './folders.ts'
+import { movePathSync, privateFolders } from './folders.ts'
+import { freeName } from './free-name.ts'
 import { exerciseFiles, readLabFile, writeLabFile } from './lab-file.ts'
+import { labIdFile, lastRestoreFile } from './lab-trash.ts'
 import { lockHolder, lockLab } from './lock.ts'
+import { Trash } from './trash.ts'
 
 /** Files that point at a running cluster; in a copy they would point at the original. */
 const endpointFiles = ['kubeconfig', 'console.json', 'etcd.json', 'control.json', recordingFolder]
@@ -42,6 +45,11 @@ export class LabStore {
     if (existsSync(this.#folder(name))) throw new LabUsageError(`lab "${name}" already exists`)
   }
 
+  /** Returns `wanted` or a numbered form of it. A lab that is about to be created has only its lock. */
+  freeName(wanted: string): string {
+    return freeName(wanted, (name) => existsSync(this.#folder(name)) || lockHolder(this.#home, name) !== undefined)
+  }
+
   /** `workspace` is a folder whose files the lab starts with. */
   create(name: string, spec: ClusterSpec, workspace?: string): Promise<void> {
     return this.build(name, async (folder) => {
@@ -56,7 +64,9 @@ export class LabStore {
       const source = this.folderOf(name)
       const file = readLabFile(source)
       // Exercises from both labs would share an id, and so their students' results.
-      const skipped = [...endpointFiles, ...Object.values(exerciseFiles)].map((name) => join(source, name))
+      const skipped = [...endpointFiles, ...Object.values(exerciseFiles), labIdFile, lastRestoreFile].map((name) =>
+        join(source, name),
+      )
       const filter = (path: string): boolean => !skipped.includes(path)
       return this.build(to, async (folder) => {
         await cp(source, folder, { recursive: true, verbatimSymlinks: true, filter })
@@ -70,7 +80,22 @@ export class LabStore {
     return this.#locked(name, () => this.#reserved(to, () => renamePath(this.folderOf(name), this.#folder(to))))
   }
 
-  delete(name: string): Promise<void> {
+  /** Moves a lab into Recently deleted, and returns the entry's id. */
+  delete(name: string): Promise<string> {
+    const label = { kind: 'lab', title: `Lab "${name}"`, details: { lab: name } }
+    return this.#locked(name, () => new Trash(this.#home).put(this.folderOf(name), label).id)
+  }
+
+  /** Makes a deleted lab's folder a lab again. */
+  adopt(name: string, folder: string): Promise<void> {
+    return this.#reserved(name, async () => {
+      await mkdir(join(this.#home, 'labs'), privateFolders)
+      movePathSync(folder, this.#folder(name))
+    })
+  }
+
+  /** Deletes a lab for good. */
+  erase(name: string): Promise<void> {
     return this.#locked(name, async () => {
       const folder = this.folderOf(name)
       const staging = await this.#staging(name)
@@ -116,10 +141,10 @@ export class LabStore {
     })
   }
 
-  async #locked(name: string, change: () => Promise<void>): Promise<void> {
+  async #locked<T>(name: string, change: () => Promise<T> | T): Promise<T> {
     const release = lockLab(this.#home, validName(name))
     try {
-      await change()
+      return await change()
     } finally {
       release()
     }

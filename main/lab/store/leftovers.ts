@@ -5,6 +5,7 @@ import { removePathSync, renamePathSync } from '../../kernel/busy-files.node.ts'
 import { labNameProblem } from '../host/paths.ts'
 import { NewerFormatError, readLabFile } from './lab-file.ts'
 import { lockLab } from './lock.ts'
+import { Trash } from './trash.ts'
 
 /** In an export's staging folder: the path of the unfinished file, which lies beside the user's destination. */
 export const partialNote = '.partial-path'
@@ -21,6 +22,7 @@ export function removePartialExport(staging: string): void {
 /** Skips labs that are in use. Never throws: what cannot be removed now is tried again at the next start. */
 export function removeLeftovers(home: string): void {
   const labs = join(home, 'labs')
+  bestEffort(() => new Trash(home).prune())
   bestEffort(() => {
     removePathSync(join(labs, discarded))
     for (const entry of readdirSync(labs)) {
@@ -38,7 +40,7 @@ function removeCheckpointLeftovers(home: string, name: string, lab: string): voi
   const paths = [join(root, discarded), staging, deleted].filter(existsSync)
   if (paths.length === 0 || isNewer(lab)) return
   whileLocked(home, name, () => {
-    // A kill between the two renames that replace a checkpoint leaves its only copies in these folders.
+    // Up to 0.11, a kill between the two renames that replace a checkpoint left its only copies in these folders.
     for (const old of existsSync(staging) && existsSync(deleted) ? readdirSync(deleted) : [])
       if (!existsSync(join(root, old))) renamePathSync(join(deleted, old), join(root, old))
   })

@@ -7,7 +7,7 @@ import { readLabFile } from './lab-file.ts'
 
 /** Gets a locked lab's folder ready for a start. A damaged or newer lab is refused untouched. Returns a warning. */
 export function prepareFolder(folder: string): string | undefined {
-  const warning = finishRestore(folder)
+  const { warning } = finishRestore(folder)
   if (!readLabFile(folder) && hasClusterData(join(folder, 'disks'))) {
     const path = join(folder, 'lab.json')
     throw new LabUsageError(`${path} is missing; put it back, restore a checkpoint, or reset or delete the lab`)

@@ -1,12 +1,30 @@
-import { existsSync, lstatSync, mkdirSync, readdirSync, renameSync, rmdirSync } from 'node:fs'
+import { existsSync, lstatSync, mkdirSync, readdirSync, readFileSync, renameSync, rmdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { undoCheckpoint } from '../../../preload/contract/checkpoints.ts'
 import { checkNotBusy, isBusy, removePathSync, renamePathSync } from '../../kernel/busy-files.node.ts'
 import { privateFolders, walk } from './folders.ts'
+import { writePrivate } from './lab-file.ts'
+import { trashRestoredState, trashState } from './lab-trash.ts'
 
 /** A restore is committed once the complete new state has been renamed to this folder. */
 const restoreFolder = (lab: string): string => join(lab, '.restore')
 const undoFolder = (lab: string): string => join(lab, 'checkpoints', undoCheckpoint)
+const reasonFile = 'reason.json'
+
+/** Why a lab's state is replaced. */
+export interface SwapReason {
+  /** Ends the title `Lab "NAME" before …` in Recently deleted. */
+  readonly before: string
+  /** The replaced state becomes the checkpoint `before-restore`. */
+  readonly isRestore?: boolean
+}
+
+export interface Swapped {
+  /** The entry of Recently deleted that holds the replaced state. */
+  readonly undo?: string | undefined
+  /** Names the workspace files that were in use, and stay as they are. */
+  readonly warning?: string
+}
 
 /** Throws BusyFileError if another program holds something that a restore would have to move. */
 export async function checkRestorable(lab: string): Promise<void> {
@@ -19,8 +37,9 @@ export async function checkRestorable(lab: string): Promise<void> {
   if (existsSync(undo)) for await (const [path] of walk(undo)) await checkNotBusy(join(undo, path))
 }
 
-/** Replaces a stopped lab's state with `staging`. Returns a warning, as `finishRestore` does. */
-export function commitRestore(lab: string, staging: string): string | undefined {
+/** Replaces the parts of a stopped lab that `staging` has, and moves the old ones into Recently deleted. */
+export function commitRestore(lab: string, staging: string, reason: SwapReason): Swapped {
+  writePrivate(join(staging, reasonFile), JSON.stringify(reason), true)
   const incoming = restoreFolder(lab)
   renamePathSync(staging, incoming)
   try {
@@ -33,13 +52,10 @@ export function commitRestore(lab: string, staging: string): string | undefined 
   }
 }
 
-/**
- * Swaps a committed restore into a stopped lab. It only renames, and resumes where a crash interrupted it.
- * Workspace files that are in use stay as they are; the result is then a warning that names them.
- */
-export function finishRestore(lab: string): string | undefined {
+/** Swaps a committed restore into a stopped lab. It resumes where a crash interrupted it. */
+export function finishRestore(lab: string): Swapped {
   const incoming = restoreFolder(lab)
-  if (!existsSync(incoming)) return undefined
+  if (!existsSync(incoming)) return {}
   const previous = join(incoming, 'previous')
   for (const part of ['disks', 'lab.json']) {
     if (!existsSync(join(incoming, part))) continue
@@ -56,13 +72,18 @@ export function finishRestore(lab: string): string | undefined {
     renamePathSync(join(incoming, 'workspace'), arriving)
   }
   stuck.push(...moveEntries(arriving, workspace))
-  if (existsSync(previous)) {
-    removePathSync(undoFolder(lab))
-    renamePathSync(previous, undoFolder(lab))
-  }
+  const { before, isRestore } = reasonIn(incoming)
+  const undo = existsSync(previous) ? (isRestore ? trashRestoredState : trashState)(lab, previous, before) : undefined
   removePathSync(incoming)
-  if (stuck.length === 0) return undefined
-  return `these workspace files were in use and were not restored: ${[...new Set(stuck)].join(', ')}`
+  if (stuck.length === 0) return { undo }
+  return { undo, warning: `these workspace files were in use and were not restored: ${[...new Set(stuck)].join(', ')}` }
+}
+
+/** A restore that a release up to 0.11 began has no such file. */
+function reasonIn(incoming: string): SwapReason {
+  const path = join(incoming, reasonFile)
+  if (!existsSync(path)) return { before: 'a checkpoint was restored', isRestore: true }
+  return JSON.parse(readFileSync(path, 'utf8')) as SwapReason
 }
 
 /** A workspace that links to another folder is not the lab's to save or replace. */

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import { existsSync, lstatSync, mkdirSync, readdirSync, statfsSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, statfsSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { trashLimits, type TrashEntry, type TrashList } from '../../../preload/contract/trash.ts'
 import { removePathSync, renamePathSync } from '../../kernel/busy-files.node.ts'
@@ -11,13 +11,17 @@ import { contentOf, readEntry, writeEntry, type StoredEntry, type TrashLabel } f
 const isId = (name: unknown): name is string => typeof name === 'string' && /^[\da-f]{8}$/.test(name)
 const discardedSuffix = '.discarded'
 
-type DropListener = (message: string) => void
-const dropListeners = new Set<DropListener>()
+/** By the store's folder. */
+const dropListeners = new Map<string, (message: string) => void>()
 
-/** Reports each entry that this process removes before its time, as a message for the user. */
-export function onTrashDrop(listener: DropListener): () => void {
-  dropListeners.add(listener)
-  return () => dropListeners.delete(listener)
+const rootIn = (home: string): string => join(home, 'trash')
+
+export const droppedMessage = ({ title }: TrashEntry): string =>
+  `Recently deleted was full, so this was removed for good: ${title}`
+
+/** Sets where this process reports each entry that it removes before its time, as a message for the user. */
+export function onTrashDrop(home: string, listener: (message: string) => void): void {
+  dropListeners.set(rootIn(home), listener)
 }
 
 /**
@@ -30,7 +34,7 @@ export class Trash {
 
   /** `bytesMax` lowers the size limit, for tests. */
   constructor(home: string, bytesMax?: number) {
-    this.#root = join(home, 'trash')
+    this.#root = rootIn(home)
     this.#bytesMax = bytesMax
   }
 
@@ -62,12 +66,19 @@ export class Trash {
 
   list(): TrashList {
     this.prune()
-    const stored = this.#stored()
-    return {
-      entries: stored.filter(({ dropped }) => !dropped).map(summaryOf),
-      dropped: stored.filter(({ dropped }) => dropped).map(summaryOf),
-      bytesMax: this.#limit(),
-    }
+    const entries = this.#stored().filter(({ dropped }) => !dropped)
+    return { entries: entries.map(summaryOf), dropped: this.dropped(), bytesMax: this.#limit() }
+  }
+
+  /** Lists the entries that were removed early. It changes nothing. */
+  dropped(): TrashEntry[] {
+    return this.#stored().flatMap((entry) => (entry.dropped ? summaryOf(entry) : []))
+  }
+
+  /** Returns the path of an entry's content, for reading, or undefined if it is gone. */
+  find(id: string): string | undefined {
+    const content = contentOf(join(this.#root, id))
+    return isId(id) && existsSync(content) ? content : undefined
   }
 
   /**
@@ -126,8 +137,7 @@ export class Trash {
     const folder = join(this.#root, entry.id)
     const aside = folder + discardedSuffix
     renamePathSync(contentOf(folder), aside)
-    for (const listener of dropListeners)
-      listener(`Recently deleted is full, so this entry was removed for good: ${entry.title}`)
+    dropListeners.get(this.#root)?.(droppedMessage(entry))
     writeEntry(folder, { ...entry, dropped: true })
     removePathSync(aside)
   }
@@ -163,7 +173,7 @@ export class Trash {
   }
 
   #names(): string[] {
-    return lstatSync(this.#root, { throwIfNoEntry: false }) ? readdirSync(this.#root) : []
+    return existsSync(this.#root) && statSync(this.#root).isDirectory() ? readdirSync(this.#root) : []
   }
 
   /** Newest first. */
