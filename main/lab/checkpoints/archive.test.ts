@@ -5,6 +5,8 @@ import { dirname, join } from 'node:path'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import { beforeEach, expect, test } from 'vitest'
 import { archiveLimits } from '../../../preload/contract/checkpoints.ts'
+import { isAnyPrivate, recordGenerated } from '../../cluster-thread/key-provenance.node.ts'
+import { portKeysFile } from '../../cluster-thread/storage-layout.ts'
 import { writeTar } from '../../kernel/tar/writer.ts'
 import { defaultSpec } from '../specs/default-spec.ts'
 import { readLabFile } from '../store/lab-file.ts'
@@ -59,6 +61,21 @@ test("an export holds the lab's checkpoints with their dates, and nothing from R
   expect([read('b/workspace/notes'), await imported.list()]).toMatchObject(['new', [{ name: 'first', savedAt }]])
   await imported.restore('first')
   expect([read('b/workspace/notes'), store.list()[1]?.untrusted]).toEqual(['old', true])
+})
+
+test.each([
+  ['an export', () => checkpoints.export(file).then(() => importLab(store, file, 'b'))],
+  ['a duplicate', () => store.duplicate('a', 'b')],
+])("%s lacks the port's keys, and the cluster's keys are no longer private", async (_, copy) => {
+  write(`a/${portKeysFile}`, '{}')
+  recordGenerated(path('a'), 'fingerprint')
+  await checkpoints.save('first')
+  await checkpoints.restore('first')
+  const isPrivate = (lab: string) => isAnyPrivate(home, path(lab), ['fingerprint'])
+  expect(isPrivate('a')).toBe(true)
+  await copy()
+  expect(['a', 'b'].map(isPrivate)).toEqual([false, false])
+  expect(['a', 'b'].map((lab) => fs.existsSync(path(`${lab}/${portKeysFile}`)))).toEqual([true, false])
 })
 
 test('the export of one checkpoint holds no other', async () => {

@@ -6,6 +6,7 @@ import { syncDirectory } from '../../kernel/disk.node.ts'
 import { undoCheckpoint, type CheckpointSummary } from '../../../preload/contract/checkpoints.ts'
 import type { ClusterSpec } from '../../cluster/spec/spec.ts'
 import { recoverDisks } from '../../cluster-thread/disk-storage/stored-disks.node.ts'
+import { markKeysCopied } from '../../cluster-thread/key-provenance.node.ts'
 import { revisionFloorFile } from '../../cluster-thread/storage-layout.ts'
 import { labNameProblem } from '../host/paths.ts'
 import { bytesIn, copyTree, flushTree, movePathSync, privateFolders } from '../store/folders.ts'
@@ -150,6 +151,7 @@ export class Checkpoints {
       // What is in Recently deleted stays on this computer.
       const stored = source ? [] : (await this.list()).filter((each) => existsSync(this.#folder(each.name)))
       const folders = new Map(stored.map((each) => [each.name, this.#folder(each.name)]))
+      markKeysCopied(this.#lab)
       return writeArchive(staging, file, this.#signal, folders)
     })
   }

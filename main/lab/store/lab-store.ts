@@ -4,8 +4,9 @@ import { join } from 'node:path'
 import { removePath, renamePath } from '../../kernel/busy-files.node.ts'
 import type { LabSummary } from '../../../preload/contract/lab.ts'
 import type { ClusterSpec } from '../../cluster/spec/spec.ts'
+import { markKeysCopied } from '../../cluster-thread/key-provenance.node.ts'
 import { readPortAccess, updatePortAccess } from '../../cluster-thread/port-access-file.node.ts'
-import { recordingFolder, untrustedFile } from '../../cluster-thread/storage-layout.ts'
+import { portKeysFile, recordingFolder, untrustedFile } from '../../cluster-thread/storage-layout.ts'
 import { labNameProblem } from '../host/paths.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import { movePathSync, privateFolders } from './folders.ts'
@@ -17,6 +18,8 @@ import { Trash } from './trash.ts'
 
 /** Files that point at a running cluster; in a copy they would point at the original. */
 const endpointFiles = ['kubeconfig', 'console.json', 'etcd.json', 'control.json', recordingFolder]
+/** Files that tell a lab from its copies. */
+const identityFiles = [labIdFile, lastRestoreFile, portKeysFile]
 
 /** The labs stored under a home folder. Every change holds the locks of the labs it touches. */
 export class LabStore {
@@ -63,12 +66,13 @@ export class LabStore {
     return this.#locked(name, () => {
       const source = this.folderOf(name)
       const file = readLabFile(source)
-      // Exercises from both labs would share an id, and so their students' results.
-      const skipped = [...endpointFiles, ...Object.values(exerciseFiles), labIdFile, lastRestoreFile].map((name) =>
+      // With the exercise's files, exercises from both labs would share an id, and so their students' results.
+      const skipped = [...endpointFiles, ...identityFiles, ...Object.values(exerciseFiles)].map((name) =>
         join(source, name),
       )
       const filter = (path: string): boolean => !skipped.includes(path)
       return this.build(to, async (folder) => {
+        markKeysCopied(source)
         await cp(source, folder, { recursive: true, verbatimSymlinks: true, filter })
         // The nodes' disks hold certificates from this CA, so the copy keeps it. It gets its own port.
         if (file) writeLabFile(folder, { spec: file.spec, picture: file.picture, ...(file.pki && { pki: file.pki }) })

@@ -46,8 +46,9 @@ describe.runIf(process.platform === 'linux')('a lab that waits for its disk', { 
     await expect(bridge.call('checkpoint.restore', { name: 'old' })).rejects.toThrow('EFBIG')
   })
 
-  test('a checkpoint can be deleted, and one is saved once the disk takes writes', async () => {
-    await bridge.call('checkpoint.delete', { name: 'old' })
+  test('a checkpoint can only be deleted permanently, and one is saved once the disk takes writes', async () => {
+    await expect(bridge.call('checkpoint.delete', { name: 'old' })).rejects.toThrow('EFBIG')
+    await bridge.call('checkpoint.delete', { name: 'old', permanently: true })
     limitFiles('unlimited')
     await expect.poll(() => bridge.call('checkpoint.save', { name: 'new' }), { timeout: 30_000 }).toBeDefined()
     expect(await bridge.call('checkpoint.list', null)).toMatchObject([{ name: 'new' }])

@@ -128,7 +128,6 @@ describe.runIf(hasWine)('Node for Windows, under Wine', { timeout: 180_000 }, ()
 
   describe('checkpoints', () => {
     const notes = `${workspace}\\app\\nötes.txt`
-    const undone = `${labFolder}\\checkpoints\\before-restore\\workspace`
     const restore = ['lab', 'restore', 'standard', 'first']
 
     beforeAll(async () => {
@@ -144,6 +143,8 @@ describe.runIf(hasWine)('Node for Windows, under Wine', { timeout: 180_000 }, ()
       await succeeds(restore)
       expect(wine.read(notes)).toBe('saved')
       expect(readdirSync(wine.hostPath(`${workspace}\\later`))).toEqual([])
+      const entry = wine.read(`${labFolder}\\last-restore`)
+      const undone = `${userFolder}\\.orrery\\trash\\${entry}\\content\\workspace`
       expect([wine.read(`${undone}\\app\\nötes.txt`), wine.read(`${undone}\\later\\file`)]).toEqual([
         'changed',
         'added',

@@ -46,7 +46,7 @@ export async function copyNamespace(
     await lab.dispose()
   } catch (error) {
     await lab.dispose()
-    await store.delete(name)
+    await store.erase(name)
     throw error
   }
   return { lab: name, copied, changed: changed.filter(({ subject }) => copied.includes(subject)), skipped }
