@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Bridge } from '../../../preload/contract/bridge.ts'
 import { trashLimits, type BroughtBack, type TrashList } from '../../../preload/contract/trash.ts'
+import { runInSequence } from '../../support/sequence.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { orrery, startLab, type LabProcess } from '../support/lab-process.ts'
 
@@ -18,6 +19,7 @@ describe('Recently deleted, with a running lab', { timeout: 180_000 }, () => {
     (await orrery(['ssh', node, line], { ORRERY_CONSOLE: path('a', 'console.json') })).stdout
   const secrets = () => shell('kubectl get secrets -o name')
 
+  runInSequence()
   beforeAll(async () => {
     lab = await startLab(['--lab', 'a', '--nodes', '1', '--no-open'])
     bridge = await connectBridge(lab.facts.window!)
