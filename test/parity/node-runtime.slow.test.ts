@@ -71,6 +71,33 @@ const programs: Record<string, string> = {
       await require('timers/promises').setTimeout(1e6, 0, { signal: AbortSignal.timeout(1) }).catch((error) => console.log(error.name))
       process.stdout.write('end\\n')
     })()`,
+  'async-storage.js': `const { AsyncLocalStorage } = require('async_hooks'), http = require('http'), storage = new AsyncLocalStorage()
+    const seen = {}, see = (name, step) => (seen[name] ??= []).push(step + '=' + storage.getStore())
+    const sleep = require('timers/promises').setTimeout, shared = sleep(5)
+    shared.then(() => see('before', 'then'))
+    const server = http.createServer((request, response) =>
+      storage.run(request.url, async () => { await sleep(2); response.end(storage.getStore()) }))
+    async function* numbers(name) { yield 1; await null; see(name, 'generator'); yield 2 }
+    const work = (name, url) => storage.run(name, async () => {
+      await 1; see(name, 'value')
+      await shared; see(name, 'shared')
+      await { then(done) { see(name, 'thenable'); setTimeout(done, 1) } }
+      try { await Promise.reject(new Error('no')) } catch { see(name, 'catch') }
+      await Promise.resolve().then(() => see(name, 'then')).finally(() => see(name, 'finally'))
+      for await (const each of numbers(name)) see(name, each)
+      await storage.run('inner', async () => { await sleep(1); see(name, 'nested') }); see(name, 'outer')
+      await storage.exit(async () => { await 1; see(name, 'exit') })
+      await require('fs').promises.readFile(__filename); see(name, 'file')
+      see(name, await (await fetch(url + name)).text())
+      await new Promise((done) => http.get(url, { agent: false }, (response) => {
+        see(name, 'response'); response.resume().on('end', () => done(see(name, 'end'))) }))
+    })
+    server.listen(0, '127.0.0.1', async () => {
+      await Promise.all(['a', 'b'].map((name) => work(name, 'http://127.0.0.1:' + server.address().port + '/')))
+      see('after', 'all')
+      for (const name of Object.keys(seen).sort()) console.log(name, seen[name].join(' '))
+      process.exit()
+    })`,
   'assert.js': `const assert = require('assert'), { AsyncLocalStorage } = require('async_hooks'), storage = new AsyncLocalStorage()
     storage.run(1, () => setTimeout(() => console.log(storage.getStore())))
     for (const [a, b] of [[{ a: [1] }, { a: [1] }], [[1], ['1']], [new Set([1]), new Set([2])]])

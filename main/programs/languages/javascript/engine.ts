@@ -112,8 +112,9 @@ export class Sandbox {
   readonly #options: SandboxOptions
   readonly #calls: ReadonlyMap<string, HostCalls[string]>
   /** The functions that `lib/internal/host.cjs` gives to the host. */
-  readonly #bridge: Readonly<Record<'enter' | 'errorOf' | 'onRejection', QuickJSHandle>>
+  readonly #bridge: Readonly<Record<'enter' | 'errorOf' | 'onRejection' | 'wrapHandler', QuickJSHandle>>
   #unresolved: unknown
+  #stopWrapping: (() => void) | undefined
   #ticks = 0
   #compiledBytes = 0
   #clockReads = 0
@@ -130,7 +131,11 @@ export class Sandbox {
     this.#options = options
     const now = options.hasRunningClock ? () => this.#now() : options.calls.now
     const runJobs = (): void => quickJs.runJobs(context)
-    this.#calls = new Map(Object.entries({ ...libraryCalls, ...textCalls, ...options.calls, now, runJobs }))
+    const wrapHandlers = (): void =>
+      void (this.#stopWrapping ??= quickJs.wrapHandlers(context, this.#bridge.wrapHandler))
+    this.#calls = new Map(
+      Object.entries({ ...libraryCalls, ...textCalls, ...options.calls, now, runJobs, wrapHandlers }),
+    )
     quickJs.now = now
     const runtime = quickJs.module.newRuntime()
     runtime.setMaxStackSize(process.stack.network.kernel.engineStackBytes ?? stackBytesMax)
@@ -147,7 +152,12 @@ export class Sandbox {
     context.unwrapResult(context.callFunction(start, module, module, context.undefined, module, native)).dispose()
     const exported = context.getProp(module, 'exports')
     const take = (name: string): QuickJSHandle => context.getProp(exported, name)
-    this.#bridge = { enter: take('enter'), errorOf: take('errorOf'), onRejection: take('onRejection') }
+    this.#bridge = {
+      enter: take('enter'),
+      errorOf: take('errorOf'),
+      onRejection: take('onRejection'),
+      wrapHandler: take('wrapHandler'),
+    }
     for (const handle of [native, start, module, exported]) handle.dispose()
     quickJs.trackRejections(context, this.#bridge.onRejection)
     if (options.addition !== undefined) this.#call('extend', [options.addition])
@@ -199,6 +209,7 @@ export class Sandbox {
   dispose(): void {
     this.#stopped = true
     if (this.#isInside || this.#broken || this.#process.ended) return
+    this.#stopWrapping?.()
     for (const handle of Object.values(this.#bridge)) handle.dispose()
     this.#context.dispose()
     this.#context.runtime.dispose()

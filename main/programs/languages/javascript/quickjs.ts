@@ -3,6 +3,16 @@
  * layout of two C structures, and on the names of two imports and of a few private members.
  */
 import type { QuickJSContext, QuickJSHandle, QuickJSWASMModule } from 'quickjs-emscripten-core'
+import {
+  kibShift,
+  mallocModule,
+  patched,
+  reaction,
+  thenableJob,
+  thresholdOffset,
+  trackerModule,
+  weightShift,
+} from './quickjs-binary.ts'
 
 export interface Memory {
   readonly buffer: ArrayBuffer
@@ -16,6 +26,7 @@ interface Instance {
       set(index: number, value: unknown): void
     }
     readonly tracker: unknown
+    readonly handlers: unknown
     readonly malloc: unknown
   }
 }
@@ -30,80 +41,9 @@ declare const WebAssembly: {
 /** The offsets of `JSRuntime.host_promise_rejection_tracker` and `JSContext.interrupt_counter`. */
 const trackerOffset = 160
 const counterOffset = 232
-/** The offsets of `JSRuntime.malloc_state` and `malloc_gc_threshold`. The runtime starts with its `js_malloc`. */
-const stateOffset = 16
-const thresholdOffset = 108
+const valueBytes = 8
 
 const encoder = new TextEncoder()
-const ascii = (text: string): number[] => [...encoder.encode(text)]
-const named = (name: string): number[] => [name.length, ...ascii(name)]
-const leb128 = (value: number): number[] => (value < 128 ? [value] : [(value & 127) | 128, ...leb128(value >> 7)])
-const section = (id: number, content: readonly number[]): number[] => [id, ...leb128(content.length), ...content]
-const [typeSection, importSection, functionSection, tableSection, exportSection, codeSection] = [1, 2, 3, 4, 7, 10]
-const [i32, i64, functionType, functionReference] = [0x7f, 0x7e, 0x60, 0x70]
-
-/** A module that exports its import as a `JSHostPromiseRejectionTracker`, since a table takes only typed functions. */
-const trackerModule = Uint8Array.from([
-  ...ascii('\0asm\x01\0\0\0'),
-  ...section(typeSection, [1, functionType, 5, i32, i64, i64, i32, i32, 0]),
-  ...section(importSection, [1, ...named('a'), ...named('tracker'), 0, 0]),
-  ...section(exportSection, [1, ...named('tracker'), 0, 0]),
-])
-
-/**
- * This build counts allocations but not their sizes, so large garbage in cycles would fill the memory before it was
- * collected. Each KiB therefore lowers the collector's threshold by 32, as much as four allocations would.
- */
-const [kibShift, weightShift] = [10, 5]
-const [get, tee, constant, load, store, call, select, end] = [0x20, 0x22, 0x41, 0x28, 0x36, 0x10, 0x1b, 0x0b]
-const [subtract, shiftLeft, shiftRight, isGreater] = [0x6b, 0x74, 0x76, 0x4a]
-const threshold = [2, thresholdOffset - stateOffset]
-const mallocBody = [
-  [1, 1, i32],
-  [get, 0, get, 0, load, ...threshold],
-  [get, 1, constant, kibShift, shiftRight, constant, weightShift, shiftLeft, subtract],
-  [tee, 2, constant, 0, get, 2, constant, 0, isGreater, select, store, ...threshold],
-  [get, 0, get, 1, call, 0, end],
-].flat()
-
-/** A module that does so in `js_malloc(state, size)`, and then calls the engine's own. */
-const mallocModule = Uint8Array.from([
-  ...ascii('\0asm\x01\0\0\0'),
-  ...section(typeSection, [1, functionType, 2, i32, i32, 1, i32]),
-  ...section(importSection, [2, ...named('a'), ...named('malloc'), 0, 0, ...named('a'), ...named('memory'), 2, 0, 0]),
-  ...section(functionSection, [1, 0]),
-  ...section(exportSection, [1, ...named('malloc'), 0, 1]),
-  ...section(codeSection, [1, mallocBody.length, ...mallocBody]),
-])
-
-/**
- * Exports the function table, and lets it grow. Renames the property in which the engine puts an error's frames, so that
- * the library can define `stack` as V8 does.
- */
-function patched(binary: Uint8Array): Uint8Array {
-  const names = ascii('\0errors\0stack\0')
-  const start = binary.findIndex((_, at) => names.every((byte, offset) => binary[at + offset] === byte))
-  binary.set(ascii('\0errors\0$site\0'), start)
-  let at = 8
-  const number = (): number => (binary[at]! < 128 ? binary[at++]! : (binary[at++]! & 127) + 128 * number())
-  const head = [...binary.subarray(0, at)]
-  for (let id = 0; id !== exportSection;) {
-    id = number()
-    const end = number() + at
-    let content = [...binary.subarray(at, end)]
-    if (id === exportSection) content = [...leb128(number() + 1), ...binary.subarray(at, end), ...named('table'), 1, 0]
-    if (id === tableSection) {
-      at += 3
-      content = [1, functionReference, 0, ...leb128(number())]
-    }
-    head.push(...section(id, content))
-    at = end
-  }
-  const result = new Uint8Array(head.length + binary.length - at)
-  result.set(head)
-  result.set(binary.subarray(at), head.length)
-  return result
-}
 
 async function compile() {
   const [core, { default: variant }] = await Promise.all([
@@ -141,6 +81,7 @@ export class QuickJs {
   /** Takes the index of `js_malloc` in the function table, and returns that of its wrapper. */
   #wrapMalloc = (index: number): number => index
   #onRejection = (_promise: bigint, _reason: bigint, _isHandled: number): void => {}
+  #onHandlers: ((count: number, values: number) => number) | undefined
 
   private constructor(memory: Memory) {
     this.#memory = memory
@@ -158,10 +99,13 @@ export class QuickJs {
       imports.a.m = (_time: bigint, parts: number) => self.#data.setInt32(parts + 36, 0, true)
       imports.a.tracker = (_context: number, promise: bigint, reason: bigint, isHandled: number) =>
         self.#onRejection(promise, reason, isHandled)
+      imports.a.handlers = (count: number, values: number) => self.#onHandlers?.(count, values) ?? values
       const instance = await WebAssembly.instantiate(engine, imports)
       const { table } = instance.exports
+      const hooks = (await WebAssembly.instantiate(tracker, imports)).exports
       self.#trackerIndex = table.grow(1)
-      table.set(self.#trackerIndex, (await WebAssembly.instantiate(tracker, imports)).exports.tracker)
+      table.set(self.#trackerIndex, hooks.tracker)
+      table.set(self.#trackerIndex - 1, hooks.handlers)
       const wrapper = table.grow(1)
       self.#wrapMalloc = (index) => {
         table.set(wrapper, new WebAssembly.Instance(malloc, { a: { malloc: table.get(index), memory } }).exports.malloc)
@@ -193,6 +137,46 @@ export class QuickJs {
       context.callFunction(listener, context.undefined, ...handles, isHandled ? context.true : context.false).dispose()
       point(0n, 0n)
       for (const handle of handles) handle.dispose()
+    }
+  }
+
+  /**
+   * Replaces each function that is to handle a promise's outcome, also for `await`, and each thenable's `then`, with
+   * `wrap(function)`. Returns a function that ends this, which must be called before the context is freed.
+   */
+  wrapHandlers(context: QuickJSContext, wrap: QuickJSHandle): () => void {
+    const { module: heap } = this.module as unknown as {
+      module: { _malloc(size: number): number; _free(at: number): void }
+    }
+    // The engine's own array may be a caller's arguments, so it gets a copy.
+    const copy = heap._malloc(thenableJob * valueBytes)
+    const borrowed = context.newNumber(0)
+    /** The engine takes references of its own after the hook has returned. */
+    const wrappers: QuickJSHandle[] = []
+    const release = (): void => wrappers.splice(0).forEach((each) => each.dispose())
+    this.#onHandlers = (count, values) => {
+      if (count !== reaction && count !== thenableJob) return values
+      release()
+      // A reaction has its two handlers. The job has a promise, the thenable and its `then`.
+      for (const [index, isHandler] of (count === reaction ? [true, true] : [false, false, true]).entries()) {
+        let value = this.#data.getBigInt64(values + index * valueBytes, true)
+        if (isHandler) {
+          this.#data.setBigInt64(borrowed.value, value, true)
+          const result = context.callFunction(wrap, context.undefined, borrowed)
+          this.#data.setBigInt64(borrowed.value, 0n, true)
+          wrappers.push(result.error ?? result.value)
+          // The call fails when the script is being interrupted.
+          if (!result.error) value = this.#data.getBigInt64(result.value.value, true)
+        }
+        this.#data.setBigInt64(copy + index * valueBytes, value, true)
+      }
+      return copy
+    }
+    return () => {
+      this.#onHandlers = undefined
+      release()
+      borrowed.dispose()
+      heap._free(copy)
     }
   }
 

@@ -1,20 +1,7 @@
-// The engine has no hook for promises, so a stored value follows timers and ticks, but not `await`.
-const { host } = require('./internal/host.cjs')
-const { state } = require('./internal/loop.cjs')
-
-/** @type {(storage: typeof state.storage, act: Function, self: unknown, values: unknown[]) => any} */
-function within(storage, act, self, values) {
-  const former = state.storage
-  state.storage = storage
-  try {
-    return act.apply(self, values)
-  } finally {
-    state.storage = former
-  }
-}
+const { ambient, host, within } = require('./internal/host.cjs')
 
 class AsyncResource {
-  #storage = state.storage
+  #storage = ambient.storage
   /** @param {Function} act @param {unknown} self @param {unknown[]} values */
   runInAsyncScope(act, self, ...values) {
     return within(this.#storage, act, self, values)
@@ -34,16 +21,20 @@ class AsyncResource {
 }
 
 class AsyncLocalStorage {
-  #isUsed = false
+  #defaultValue
+  /** @param {{ name?: string, defaultValue?: unknown }} [options] */
+  constructor({ name = '', defaultValue } = {}) {
+    this.name = name
+    this.#defaultValue = defaultValue
+  }
   getStore() {
-    if (this.#isUsed && !state.storage?.has(this))
-      host('note', 'AsyncLocalStorage across await', 'the store is undefined after a promise or a network event')
-    return state.storage?.get(this)
+    return ambient.storage?.has(this) ? ambient.storage.get(this) : this.#defaultValue
   }
   /** @param {unknown} store */
   #with(store) {
-    this.#isUsed = true
-    return new Map(state.storage).set(this, store)
+    // Promises cost more from here on, so they carry the storage only once it has a value.
+    if (!ambient.storage) host('wrapHandlers')
+    return new Map(ambient.storage).set(this, store)
   }
   /** @param {unknown} store @param {Function} act @param {unknown[]} values */
   run(store, act, ...values) {
@@ -55,7 +46,7 @@ class AsyncLocalStorage {
   }
   /** @param {unknown} store */
   enterWith(store) {
-    state.storage = this.#with(store)
+    ambient.storage = this.#with(store)
   }
   disable() {
     this.enterWith(undefined)

@@ -7,7 +7,7 @@ import type { textCalls } from '../../text-calls.ts'
 type Calls = ReturnType<typeof nodeCalls> &
   ReturnType<typeof moduleLoader>['calls'] &
   typeof libraryCalls &
-  typeof textCalls & { runJobs(): void }
+  typeof textCalls & { runJobs(): void; wrapHandlers(): void }
 
 type Argument<T> = T extends Callback<infer Values> ? (...values: Values) => void : T
 type Arguments<Values> = { [At in keyof Values]: Argument<Values[At]> }

@@ -7,6 +7,23 @@ const callbacks = new Map()
 const unreferenced = new WeakSet()
 let lastCallback = 0
 
+/** @typedef {Map<object, unknown> | undefined} Storage */
+/** The values of AsyncLocalStorage, which promises, timers, ticks and handles carry along. @type {{ storage: Storage }} */
+const ambient = { storage: undefined }
+/** The storage at the time when each handle was opened. @type {WeakMap<Function, Storage>} */
+const storageOf = new WeakMap()
+
+/** @type {(storage: Storage, act: Function, self: unknown, values: unknown[]) => any} */
+function within(storage, act, self, values) {
+  const former = ambient.storage
+  ambient.storage = storage
+  try {
+    return Reflect.apply(act, self, values)
+  } finally {
+    ambient.storage = former
+  }
+}
+
 /** Reads what `pack` in values.ts made. @param {string | [string, ...ArrayBuffer[]]} packed @returns {any[]} */
 function unpack(packed) {
   if (packed[0] === '=') return [packed.slice(1)]
@@ -29,6 +46,7 @@ const host = (name, ...given) => {
     const value = values[at]
     if (typeof value === 'function') {
       callbacks.set(++lastCallback, value)
+      if (ambient.storage) storageOf.set(value, ambient.storage)
       places.push([at, lastCallback])
     } else if (value instanceof Uint8Array) {
       const { buffer, byteOffset, length } = value
@@ -121,6 +139,9 @@ module.exports = {
   codedError,
   wrongType,
   callbacks,
+  ambient,
+  storageOf,
+  within,
   lastHandle: () => lastCallback,
   facts: host('facts'),
   /** @param {Function} callback @param {boolean} isReferenced */
@@ -130,7 +151,7 @@ module.exports = {
     return false
   },
 
-  // The engine calls these three.
+  // The engine calls these four.
   /** @param {string} packed */
   enter(packed) {
     const [name, values] = unpack(packed)
@@ -149,4 +170,13 @@ module.exports = {
   },
   /** @type {(promise: Promise<unknown>, reason: unknown, isHandled: boolean) => void} */
   onRejection: (promise, reason, isHandled) => load('internal/loop').track(promise, reason, isHandled),
+  /** @param {unknown} handler */
+  wrapHandler(handler) {
+    if (typeof handler !== 'function') return handler
+    const { storage } = ambient
+    /** @this {unknown} @param {unknown[]} values */
+    return function (...values) {
+      return within(storage, handler, this, values)
+    }
+  },
 }

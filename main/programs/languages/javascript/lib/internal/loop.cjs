@@ -1,13 +1,11 @@
 // The sandbox's half of the event loop: the queues within a turn, and the errors that nothing caught.
-const { callbacks, codedError, facts, hasReferences, host, load, loaded } = require('./host.cjs')
+const { ambient, callbacks, codedError, facts, hasReferences, host, load, loaded, storageOf } = require('./host.cjs')
 
 const state = {
   /** @type {(() => void)[]} */
   ticks: [],
   /** @type {Set<{ _run(): void, hasRef(): boolean }>} */
   immediates: new Set(),
-  /** The values of AsyncLocalStorage, which timers and ticks carry along. @type {Map<object, unknown> | undefined} */
-  storage: undefined,
   /** The REPL reports an error and goes on. */
   isPrompt: false,
   isExiting: false,
@@ -31,9 +29,9 @@ function forget(reason) {
 
 /** Binds a function to its arguments and to the current storage. @type {(act: Function, values: unknown[], self?: unknown) => () => void} */
 function task(act, values, self) {
-  const { storage } = state
+  const { storage } = ambient
   return () => {
-    state.storage = storage
+    ambient.storage = storage
     act.apply(self, values)
   }
 }
@@ -45,7 +43,7 @@ function guarded(act) {
   } catch (error) {
     uncaught(error, 'uncaughtException')
   }
-  state.storage = undefined
+  ambient.storage = undefined
 }
 
 /** Runs one task of the loop, then the ticks, the promise jobs and the check for rejections. @param {() => void} act */
@@ -133,7 +131,9 @@ function turn(events) {
   for (const [id, values, closes] of events) {
     const callback = callbacks.get(id)
     if (closes) callbacks.delete(id)
-    if (callback && values) run(() => callback(...values))
+    if (!callback || !values) continue
+    ambient.storage = storageOf.get(callback)
+    run(() => callback(...values))
   }
   if (state.immediates.size > 0)
     for (const immediate of [...state.immediates]) if (state.immediates.delete(immediate)) run(() => immediate._run())
