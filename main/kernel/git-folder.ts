@@ -10,3 +10,17 @@ const gitName = /(?:^|[/\\])(?:\.git|git~1)[. ]*(?:$|[:/\\])/i
 export function isGitPath(path: string): boolean {
   return gitName.test(path.replace(ignoredByMacOs, ''))
 }
+
+/**
+ * Checks whether Git could take a folder for a repository's own, whatever its name: a bare repository, or the target of
+ * a `.git` file. Git obeys such a folder's `config` too. The entries are those that Git's `is_git_directory` looks for.
+ */
+export function hasGitLayout(has: (name: string) => boolean): boolean {
+  return has('HEAD') && (has('commondir') || (has('objects') && has('refs')))
+}
+
+/** Checks whether some file system opens the same entry under both names. */
+export function isSameEntry(one: string, other: string): boolean {
+  const folded = (name: string): string => name.replace(ignoredByMacOs, '').toUpperCase()
+  return folded(one) === folded(other)
+}

@@ -3,6 +3,7 @@ import * as fs from 'node:fs'
 import { dirname, join } from 'node:path'
 import { FileError, isFileErrorCode } from '../../node/file-error.ts'
 import type { SharedFolder, SharedPath, SharedStat } from '../../node/runtime/files/shared-folder.ts'
+import { checkNoGitBelow, checkOutsideGit } from './git-guard.node.ts'
 
 const mebibyte = 1_048_576
 export const workspaceLimits = { fileBytes: 16 * mebibyte, totalBytes: 256 * mebibyte, entries: 20_000, depth: 32 }
@@ -27,7 +28,7 @@ const lstat = (path: string): fs.Stats | undefined => fs.lstatSync(path, { throw
 /** No setuid bits, no write access for other users, and the owner is never locked out. */
 const hostMode = (mode: number, directory: boolean): number => (mode & 0o755) | (directory ? 0o700 : 0o600)
 
-/** The lab's workspace folder on the host. It follows no links and enforces the limits. */
+/** The lab's workspace folder on the host. It follows no links, changes no Git directory and enforces the limits. */
 export class WorkspaceFolder implements SharedFolder {
   readonly #root: string
   readonly #limits: typeof workspaceLimits
@@ -66,7 +67,7 @@ export class WorkspaceFolder implements SharedFolder {
 
   create(path: SharedPath, kind: 'file' | 'directory', mode: number): void {
     this.#checkNewPath(path)
-    this.#at(path, (real) => {
+    this.#changeAt(path, (real) => {
       this.#reserve(0, 1)
       if (kind === 'directory') fs.mkdirSync(real, { mode: hostMode(mode, true) })
       else fs.writeFileSync(real, '', { flag: 'wx', mode: hostMode(mode, false) })
@@ -102,7 +103,7 @@ export class WorkspaceFolder implements SharedFolder {
   }
 
   change(path: SharedPath, { mode, mtime }: { readonly mode?: number; readonly mtime?: number }): void {
-    this.#at(path, (real) => {
+    this.#changeAt(path, (real) => {
       const stat = fs.lstatSync(real)
       if (!stat.isDirectory()) requirePlainFile(stat)
       if (mode !== undefined) fs.chmodSync(real, hostMode(mode, stat.isDirectory()))
@@ -112,12 +113,15 @@ export class WorkspaceFolder implements SharedFolder {
 
   rename(from: SharedPath, to: SharedPath): void {
     this.#checkNewPath(to)
-    this.#at(from, (source) => this.#at(to, (target) => fs.renameSync(source, target)))
+    this.#changeAt(from, (source) => this.#changeAt(to, (target) => fs.renameSync(source, target)))
   }
 
   remove(path: SharedPath): void {
     if (path.length === 0) throw new FileError('EBUSY', '')
-    this.#at(path, (real) => fs.rmSync(real, { recursive: true }))
+    this.#changeAt(path, (real) => {
+      checkNoGitBelow(real)
+      fs.rmSync(real, { recursive: true })
+    })
   }
 
   /** Runs `use` on the host path once every parent is known to be a real directory. */
@@ -138,8 +142,17 @@ export class WorkspaceFolder implements SharedFolder {
     }
   }
 
+  /** Like `#at`, for a `use` that changes the path. */
+  #changeAt<T>(path: SharedPath, use: (real: string) => T): T {
+    return this.#at(path, (real) => {
+      checkOutsideGit(this.#root, path)
+      return use(real)
+    })
+  }
+
   #open<T>(path: SharedPath, flags: number, use: (descriptor: number, size: number) => T): T {
     return this.#at(path, (real) => {
+      if (flags !== fs.constants.O_RDONLY) checkOutsideGit(this.#root, path)
       // Checked before opening as well, because Windows has no O_NOFOLLOW.
       requirePlainFile(fs.lstatSync(real))
       const descriptor = fs.openSync(real, flags | fs.constants.O_NOFOLLOW | fs.constants.O_NONBLOCK)

@@ -1,4 +1,5 @@
 import git, { type GitHttpRequest, type GitHttpResponse } from 'isomorphic-git'
+import { isGitPath } from '../../kernel/git-folder.ts'
 import { memoryStore } from './memory-store.node.ts'
 import { checkPackLimits, objectsMax, tooLarge, unpackedBytesMax } from './pack-limits.node.ts'
 
@@ -19,9 +20,8 @@ export interface CloneResponse {
   readonly body: Uint8Array
 }
 
-/** Names that escape the directory, or that some file system treats as `.git`. The workspace is a host folder. */
-const unsafeName = /^[. ]*$|[/\\\0]|^(\.git|git~1)[. ]*(:|$)/i
-const ignoredByMacOs = /[\u200c-\u200f\u202a-\u202e\u206a-\u206f\ufeff]/g
+/** Names that escape the directory. */
+const escapingName = /^[. ]*$|[/\\\0]/
 
 /**
  * Runs an isomorphic-git clone in memory, pausing at each HTTP request so that the simulation can send it. Returns a
@@ -74,7 +74,7 @@ async function clone(
     const names = new Set<string>()
     for (const entry of (await git.readTree({ ...repository, oid })).tree) {
       const path = prefix + entry.path
-      if (unsafeName.test(entry.path.replace(ignoredByMacOs, '')) || names.has(entry.path) || path.length > 4_096)
+      if (escapingName.test(entry.path) || isGitPath(entry.path) || names.has(entry.path) || path.length > 4_096)
         throw new Error(`invalid path ${JSON.stringify(path.slice(0, 200))}`)
       names.add(entry.path)
       // A submodule stays an empty directory, as without --recursive.
