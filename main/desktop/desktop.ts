@@ -1,7 +1,7 @@
-import { app, BrowserWindow, dialog, Menu, shell } from 'electron'
+import { app, BrowserWindow, Menu, shell } from 'electron'
 import { join } from 'node:path'
 import { isAwaited, isFirstLaunch } from '../lab/first-launch.ts'
-import { labOptionsOf, unappliedFlagsWarning, UsageError, type ServeFlags } from '../lab/flags.ts'
+import { labOptionsOf, UsageError, type ServeFlags } from '../lab/flags.ts'
 import { useLoginShell } from '../lab/host/login-environment.ts'
 import { homeFolder, productFolder } from '../lab/host/paths.ts'
 import { writeEscaped } from '../lab/host/write-escaped.ts'
@@ -53,7 +53,7 @@ async function runDesktop({ flags, launchedAt, markLaunched }: Launch): Promise<
   handleLaterLaunches(open, quitting)
   const { lab } = open
   // On failure the lab's state says why, and the window shows it.
-  const started = (isFirst && !isAwaited(flags) ? open.startBehindGuide() : lab.start()).catch(() => {
+  void (isFirst && !isAwaited(flags) ? open.startBehindGuide() : lab.start()).catch(() => {
     if (lab.state.failure) writeEscaped(process.stderr, `orrery: ${lab.state.failure}\n`)
   })
 
@@ -75,12 +75,6 @@ async function runDesktop({ flags, launchedAt, markLaunched }: Launch): Promise<
   const window = createWindow({ product, home, icon, log, open })
   quitting.guard(window)
   window.webContents.once('did-finish-load', markLaunched)
-  void started.then((running) => {
-    const message = running && unappliedFlagsWarning(flags, lab.spec)
-    if (!message || window.isDestroyed()) return
-    log.write(message)
-    void dialog.showMessageBox(window, { type: 'warning', message })
-  })
 }
 
 function handleLaterLaunches(open: OpenLab, quitting: Quitting): void {

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
-import { parseServeFlags, unappliedFlagsWarning, UsageError, type ServeFlags } from './flags.ts'
+import { parseServeFlags, UsageError, type ServeFlags } from './flags.ts'
 
 async function machines(...argv: string[]): Promise<string[]> {
   const { spec } = (await parseServeFlags(argv)) as ServeFlags
@@ -109,22 +109,11 @@ test.each([
   expect(await parseServeFlags(argv)).toMatchObject({ lab })
 })
 
-test('warns only when cluster flags differ from the stored lab', async () => {
-  const plain = (await parseServeFlags([])) as ServeFlags
-  const cloud = (await parseServeFlags(['--cloud'])) as ServeFlags
-  expect(unappliedFlagsWarning(cloud, plain.spec)).toContain('use --lab with a new name')
-  expect(unappliedFlagsWarning(cloud, structuredClone(cloud.spec))).toBeUndefined()
-  expect(unappliedFlagsWarning(plain, cloud.spec)).toBeUndefined()
-})
-
 describe('--kubernetes-version', () => {
-  test("overrides a spec file's, and warns when a stored lab has another", async () => {
+  test("overrides a spec file's", async () => {
     const argv = ['--spec', file('kubernetesVersion: 1.35'), '--kubernetes-version', '1.37']
     const flags = (await parseServeFlags(argv)) as ServeFlags
     expect(flags.spec.kubernetesVersion).toBe('v1.37.0')
-    expect(unappliedFlagsWarning(flags, { ...flags.spec, kubernetesVersion: undefined })).toContain(
-      '--kubernetes-version',
-    )
   })
 
   test('names the releases when it is given another', async () => {

@@ -1,5 +1,5 @@
 import { statSync } from 'node:fs'
-import { resolve } from 'node:path'
+import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { defaultRelease, releases } from '../api/machinery/releases.ts'
@@ -9,6 +9,7 @@ import { fileErrorReason } from './errors/file-error.ts'
 import type { LabOptions } from './lifecycle/lab.ts'
 import { lastUsedLab } from './last-used.ts'
 import { homeFolder, labNameProblem, productFolder } from './host/paths.ts'
+import { clusterFlags, contradiction, specNames, type GivenFlags } from './specs/contradiction.ts'
 import {
   bareSpec,
   emptySpec,
@@ -28,6 +29,7 @@ import {
   workersMax,
   type LabSpec,
 } from './specs/specs.ts'
+import { readLabFile } from './store/lab-file.ts'
 
 const unknownImagePolicies = ['ask', 'placeholder', 'fail'] as const
 
@@ -39,8 +41,6 @@ export interface ServeFlags {
   readonly allowsAssistant: boolean
   readonly lab: string
   readonly spec: LabSpec
-  /** The given flags that shaped `spec`. */
-  readonly specFlags: readonly string[]
   /** A flag or a file says what to open. */
   readonly namesLab: boolean
   readonly kubeconfig: string | undefined
@@ -100,8 +100,6 @@ ${downloadFlagsUsage}
   --help               show this help
 `
 
-const clusterFlags = ['spec', 'nodes', 'kubernetes-version', 'cloud', 'dual-stack', 'container-runtime', 'seed']
-
 /** Answers the flags, or 'help'. Files are relative to `workingFolder`. Rejects with a UsageError. */
 export async function parseServeFlags(argv: readonly string[], workingFolder = '.'): Promise<ServeFlags | 'help'> {
   let values: Record<string, string | string[] | boolean | undefined>
@@ -142,8 +140,8 @@ export async function parseServeFlags(argv: readonly string[], workingFolder = '
   }
   if (values.help) return 'help'
   const text = (name: string): string | undefined => values[name] as string | undefined
-  const specFlags = clusterFlags.filter((name) => values[name] !== undefined).map((name) => `--${name}`)
-  const resume = values.resume && specFlags.length === 0 && !values.ephemeral
+  const describesCluster = clusterFlags.some((name) => values[name] !== undefined)
+  const resume = values.resume && !describesCluster && !values.ephemeral
   const lab =
     text('lab') ??
     (resume ? lastUsedLab(homeFolder()) : undefined) ??
@@ -165,18 +163,19 @@ export async function parseServeFlags(argv: readonly string[], workingFolder = '
     throw new UsageError('a file opens in the window, so it cannot be used with --headless')
   if (values['allow-assistant'] && !values.headless)
     throw new UsageError('--allow-assistant needs --headless; with a window, allow an assistant in Settings')
+  const wanted = withContainerRuntime(
+    withDualStack(withCloud(spec, values.cloud === true), values['dual-stack'] === true),
+    specValue(runtimeNamed, 'container-runtime', text('container-runtime')),
+  )
+  if (describesCluster && !values.ephemeral) checkStoredLab(lab, values, wanted)
   return {
     headless: values.headless === true,
     ephemeral: values.ephemeral === true,
     lab,
     safe: values.safe === true,
     allowsAssistant: values['allow-assistant'] === true,
-    specFlags,
-    namesLab: specFlags.length + files.length > 0 || ['lab', 'ephemeral', 'safe'].some((name) => name in values),
-    spec: withContainerRuntime(
-      withDualStack(withCloud(spec, values.cloud === true), values['dual-stack'] === true),
-      specValue(runtimeNamed, 'container-runtime', text('container-runtime')),
-    ),
+    namesLab: describesCluster || files.length > 0 || ['lab', 'ephemeral', 'safe'].some((name) => name in values),
+    spec: wanted,
     kubeconfig: text('kubeconfig'),
     port: whole(text('port'), 'port', 0, 65_535) ?? 0,
     windowPort: whole(text('window-port'), 'window-port', 0, 65_535) ?? 0,
@@ -188,12 +187,21 @@ export async function parseServeFlags(argv: readonly string[], workingFolder = '
   }
 }
 
-/** A stored lab keeps its own cluster. Returns a warning if the flags asked for a different one. */
-export function unappliedFlagsWarning(flags: ServeFlags, actual: LabOptions['spec']): string | undefined {
-  const cluster = (spec: LabSpec): string => JSON.stringify({ ...spec, explicitSeed: undefined })
-  if (flags.specFlags.length === 0 || cluster(flags.spec) === cluster(actual)) return undefined
-  const names = flags.specFlags.join(', ')
-  return `Lab "${flags.lab}" already exists and keeps its own cluster. To apply ${names}, use --lab with a new name.`
+/** Refuses flags that ask a stored lab for another cluster than its own. */
+function checkStoredLab(lab: string, given: GivenFlags, wanted: LabSpec): void {
+  let stored: LabSpec | undefined
+  try {
+    stored = readLabFile(join(homeFolder(), 'labs', lab))?.spec
+  } catch {
+    // The lab's start reports a damaged file.
+  }
+  const found = stored && contradiction(given, wanted, stored)
+  if (!found) return
+  const flag = `--${found.flag}`
+  throw new UsageError(
+    `${flag} asks for ${found.wanted}, but lab "${lab}" already exists with ${found.stored}. ` +
+      `To open that lab, leave out ${flag}. To create another lab, add --lab with a new name.`,
+  )
 }
 
 export function labOptionsOf(flags: ServeFlags, host: LabOptions['host'], launchedAt: number): LabOptions {
@@ -242,7 +250,7 @@ async function checkReplay(path: string, headless: boolean): Promise<void> {
 }
 
 function ephemeralName(spec = 'standard'): string {
-  return ['standard', 'single', 'ha', 'bare', 'empty', 'example'].includes(spec) ? spec : 'custom'
+  return specNames.includes(spec) ? spec : 'custom'
 }
 
 async function specOf(

@@ -102,9 +102,9 @@ async function showWindow({ context, kubeconfig, namespace, ...flags }: Flags): 
       if (state.status !== 'connected') throw new Error(`cannot connect to ${state.server}. ${state.message}`)
       writeEscaped(process.stdout, `Connected to ${context} (${state.server}), read-only.\n`)
     } else startLab()
-    const url = context ? window.url : `${window.url}#/connect`
-    process.stdout.write(`Orrery's window: ${url}\n`)
-    if (!flags['no-open']) openBrowser(url)
+    const fragment = context ? '' : '#/connect'
+    process.stdout.write(`Orrery's window: ${window.url}${fragment}\n`)
+    if (!flags['no-open']) window.open(fragment)
     await stopped
   } finally {
     await window?.close()

@@ -3,14 +3,7 @@ import { LabUsageError } from '../lab/lifecycle/lab.ts'
 import { isFirstLaunch } from '../lab/first-launch.ts'
 import { openLab } from '../lab/open-lab.ts'
 import { productFolder } from '../lab/host/paths.ts'
-import {
-  labOptionsOf,
-  parseServeFlags,
-  serveUsage,
-  unappliedFlagsWarning,
-  UsageError,
-  type ServeFlags,
-} from '../lab/flags.ts'
+import { labOptionsOf, parseServeFlags, serveUsage, UsageError, type ServeFlags } from '../lab/flags.ts'
 import { openBrowser } from './open-browser.ts'
 import { stateReporter } from './state-reporter.ts'
 import { startWindowServer, type WindowServer } from './window-server.ts'
@@ -82,8 +75,6 @@ async function run(flags: ServeFlags, launchedAt: number): Promise<number> {
       exit(open.lab.error instanceof LabUsageError ? 2 : 1)
     }
     if (announced === 'ready' || announced === phase || (phase !== 'ready' && phase !== 'degraded')) return
-    const warning = !announced && unappliedFlagsWarning(flags, open.lab.spec)
-    if (warning) print(warning)
     announced = phase
     const line = { ready: phase === 'ready', server, kubeconfig, window: window?.url ?? null, startupMs, cause }
     process.stdout.write(`${JSON.stringify(line)}\n`)
@@ -94,7 +85,7 @@ async function run(flags: ServeFlags, launchedAt: number): Promise<number> {
       const onPage = isFirst ? () => open.welcome() : undefined
       window = await startWindowServer({ product, services: open.services, port: flags.windowPort, onPage })
       if (process.stdout.isTTY || !flags.open) process.stdout.write(`Orrery's window: ${window.url}\n`)
-      if (flags.open) openBrowser(window.url)
+      if (flags.open) window.open()
     }
     open.onChange(onState)
     // A failure arrives as a state.

@@ -6,15 +6,17 @@ import { WebSocketServer } from 'ws'
 import { frameText } from '../../preload/contract/json-frames.ts'
 import type { LabServices } from '../../preload/contract/services.ts'
 import { serveWindow } from '../../preload/contract/serve.ts'
+import { openPrivately } from './open-browser.ts'
 
 export interface WindowServer {
   /** Address with its token: whoever has it may use the lab. */
   readonly url: string
+  /** Shows the window in the user's browser. */
+  open(fragment?: string): void
   close(): Promise<void>
 }
 
 const frameBytesMax = 4 * 1024 * 1024
-const cookieName = 'orrery'
 
 const types: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
@@ -37,8 +39,9 @@ const securityHeaders: Readonly<Record<string, string>> = {
 }
 
 /**
- * Serves the built window to browsers on this machine: loopback only, nothing without the token, and only to pages of
- * its own origin (Host and Origin are checked, so another site cannot reach it by rebinding a name).
+ * Serves the built window to browsers on this machine: loopback only, the bridge only with the token, and only to pages
+ * of its own origin (Host and Origin are checked, so another site cannot reach it by rebinding a name). The token stays
+ * in the page's URL, because a browser sends a cookie of 127.0.0.1 to every port there, such as a pod's node port.
  */
 export async function startWindowServer(options: {
   readonly product: string
@@ -52,6 +55,7 @@ export async function startWindowServer(options: {
   const server = createServer((request, response) => {
     void answer(request, response, files, token, port()).catch(() => refuse(response, 500, 'internal error'))
   })
+  let removeRedirect: (() => void) | undefined
   const port = (): number => (server.address() as { port: number }).port
   const sockets = new WebSocketServer({ noServer: true, maxPayload: frameBytesMax, perMessageDeflate: false })
   server.on('upgrade', (request, socket, head) => {
@@ -62,12 +66,15 @@ export async function startWindowServer(options: {
       url?.pathname !== '/bridge' ||
       !isOwnHost(request, port()) ||
       (origin !== undefined && origin !== `http://${request.headers.host}`) ||
-      !isAllowed(request, url, token)
+      !hasToken(url, token)
     ) {
       socket.end('HTTP/1.1 403 Forbidden\r\nConnection: close\r\nContent-Length: 0\r\n\r\n')
       return
     }
-    if (origin !== undefined) options.onPage?.()
+    if (origin !== undefined) {
+      removeRedirect?.()
+      options.onPage?.()
+    }
     sockets.handleUpgrade(request, socket, head, (client) => {
       const served = serveWindow(options.services, (frame) => {
         // A window that stopped reading must not make the lab keep everything for it.
@@ -90,8 +97,10 @@ export async function startWindowServer(options: {
     server.once('error', reject)
     server.listen(options.port, '127.0.0.1', resolve)
   })
+  const address = `http://127.0.0.1:${port()}/?token=${token}`
   return {
-    url: `http://127.0.0.1:${port()}/?token=${token}`,
+    url: address,
+    open: (fragment = '') => void (removeRedirect = openPrivately(address + fragment)),
     close: () =>
       new Promise((resolve) => {
         for (const client of sockets.clients) client.terminate()
@@ -112,7 +121,8 @@ async function answer(
   if (request.method !== 'GET' && request.method !== 'HEAD') return refuse(response, 405, 'only GET')
   const url = urlOf(request)
   if (!url) return refuse(response, 400, 'invalid URL')
-  if (!isAllowed(request, url, token))
+  // The files are the product's own and need no token. A page without it could not connect, so the user is told why.
+  if (url.pathname === '/' && !hasToken(url, token))
     return refuse(response, 401, 'open the address that Orrery printed: it carries the token')
   const path = url.pathname === '/' ? '/index.html' : decodeURIComponent(url.pathname)
   const file = normalize(join(files, path))
@@ -128,7 +138,6 @@ async function answer(
     'content-type': types[extname(file)] ?? 'application/octet-stream',
   }
   headers['cache-control'] = path.startsWith('/assets/') ? 'private, max-age=31536000, immutable' : 'no-store'
-  if (url.searchParams.has('token')) headers['set-cookie'] = `${cookieName}=${token}; HttpOnly; SameSite=Strict; Path=/`
   response.writeHead(200, headers)
   response.end(request.method === 'HEAD' ? undefined : body)
 }
@@ -142,17 +151,10 @@ function isOwnHost(request: IncomingMessage, port: number): boolean {
   return host === `127.0.0.1:${port}` || host === `localhost:${port}`
 }
 
-function isAllowed(request: IncomingMessage, url: URL, token: string): boolean {
-  const cookie = (request.headers.cookie ?? '').split(/;\s*/).find((part) => part.startsWith(`${cookieName}=`))
-  return (
-    sameText(url.searchParams.get('token') ?? '', token) || sameText(cookie?.slice(cookieName.length + 1) ?? '', token)
-  )
-}
-
-function sameText(given: string, expected: string): boolean {
-  const a = Buffer.from(given)
-  const b = Buffer.from(expected)
-  return a.length === b.length && timingSafeEqual(a, b)
+function hasToken(url: URL, token: string): boolean {
+  const given = Buffer.from(url.searchParams.get('token') ?? '')
+  const expected = Buffer.from(token)
+  return given.length === expected.length && timingSafeEqual(given, expected)
 }
 
 function refuse(response: ServerResponse, status: number, message: string): void {

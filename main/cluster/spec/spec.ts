@@ -25,6 +25,8 @@ export interface ClusterSpec extends Seeded {
   readonly clusterDomain: string
   /** Terminals start on the first. */
   readonly machines: readonly MachineSpec[]
+  /** The machines at creation, once the user has added or removed one. The cluster itself does not read this. */
+  readonly initialMachines?: readonly MachineSpec[]
   /**
    * The address of the load balancer in front of several API servers. If absent, the only API server is the
    * control-plane endpoint.
@@ -220,7 +222,7 @@ export function runtimeNamed(value: unknown, what: string): RuntimeIdentityName 
   return value as RuntimeIdentityName
 }
 
-function isDualStack({ podCidr }: ClusterSpec): boolean {
+export function isDualStack({ podCidr }: ClusterSpec): boolean {
   return podCidr.includes(',')
 }
 

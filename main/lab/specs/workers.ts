@@ -23,7 +23,7 @@ export function withWorker(spec: ClusterSpec): ClusterSpec {
     address: firstFree(addressOfMachine),
     containerRuntime: machines[0]!.containerRuntime,
   }
-  return { ...spec, machines: [...machines, worker] }
+  return { initialMachines: machines, ...spec, machines: [...machines, worker] }
 }
 
 function workerName({ kind, machines }: ClusterSpec, number: number): string {
@@ -34,7 +34,7 @@ function workerName({ kind, machines }: ClusterSpec, number: number): string {
 export function withoutWorker(spec: ClusterSpec, node: string): ClusterSpec {
   const worker = spec.machines.find(({ name, role }) => name === node && role === 'worker')
   if (!worker || worker.jumpBox) throw new LabUsageError(`this lab has no worker named ${JSON.stringify(node)}`)
-  return { ...spec, machines: spec.machines.filter((machine) => machine !== worker) }
+  return { initialMachines: spec.machines, ...spec, machines: spec.machines.filter((machine) => machine !== worker) }
 }
 
 /** Deletes a Node and its pods, so that controllers replace them without waiting for pod garbage collection. */

@@ -43,7 +43,10 @@ export function readLabFile(folder: string): LabFile | undefined {
     const file = JSON.parse(decodeTextStrictly(readFileSync(path))) as Partial<LabFile> | null
     checkFormat(file?.format, path)
     if (!Array.isArray(file?.spec?.machines)) throw new Error('it has no cluster spec')
-    for (const { name, role } of file.spec.machines as ClusterSpec['machines']) {
+    for (const { name, role } of [
+      ...(file.spec.machines as ClusterSpec['machines']),
+      ...(file.spec.initialMachines ?? []),
+    ]) {
       // The name is also the folder of the machine's disk.
       if (!/^[a-z0-9][-.a-z0-9]*$/.test(name)) throw new Error(`invalid machine name ${JSON.stringify(name)}`)
       if (role !== 'worker' && role !== 'control-plane') throw new Error(`invalid role ${JSON.stringify(role)}`)

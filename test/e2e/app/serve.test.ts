@@ -124,7 +124,7 @@ describe('the window’s server', () => {
     const { status, headers } = await get(`/${url.search}`)
     expect(status).toBe(200)
     expect(headers['content-security-policy']).toContain("script-src 'self'")
-    expect(headers['set-cookie']).toEqual([expect.stringContaining('HttpOnly; SameSite=Strict')])
+    expect(headers['set-cookie']).toBeUndefined()
   })
 
   test.each([
