@@ -1,4 +1,4 @@
-# Installs the shop. It is safe to run again.
+# Installs the shop. It is safe to run again, wherever an earlier run stopped.
 set -e
 cd "$(dirname "$0")"
 
@@ -15,13 +15,17 @@ for service in storefront catalogue orders; do
 done
 
 # Secrets are made here, so that no file in this folder holds one.
-if ! kubectl -n shop get secret database >/dev/null 2>&1; then
+secrets=$(kubectl -n shop get secrets -o name)
+if ! echo "$secrets" | grep -qx secret/shop-tls; then
   openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 3650 \
     -subj /CN=shop.example -addext subjectAltName=DNS:shop.example -keyout ~/shop.key -out ~/shop.crt
-  kubectl -n shop delete secret shop-tls --ignore-not-found
   kubectl -n shop create secret tls shop-tls --cert ~/shop.crt --key ~/shop.key
+fi
+if ! echo "$secrets" | grep -qx secret/database; then
   kubectl -n shop create secret generic database --from-literal=password="$(openssl rand -hex 16)"
 fi
+# Clients must trust the certificate that the Gateway serves, whichever run made it.
+kubectl -n shop get secret shop-tls -o jsonpath='{.data.tls\.crt}' | base64 -d > ~/shop.crt
 
 kubectl apply -f manifests
 kubectl -n shop wait gateway/shop --for=condition=Programmed --timeout=2m
@@ -31,7 +35,8 @@ gateway=$(kubectl -n gateway-system get service -l gateway.networking.k8s.io/gat
 kubectl -n gateway-system patch "$gateway" -p '{"spec":{"type":"LoadBalancer"}}'
 kubectl -n gateway-system wait "$gateway" --for=jsonpath='{.status.loadBalancer.ingress}' --timeout=2m
 address=$(kubectl -n gateway-system get "$gateway" -o jsonpath='{.status.loadBalancer.ingress[0].ip}')
-grep -q "^$address shop.example" /etc/hosts || echo "$address shop.example" >> /etc/hosts
+sed -i '/ shop\.example$/d' /etc/hosts
+echo "$address shop.example" >> /etc/hosts
 
 kubectl -n shop rollout status statefulset/database --timeout=2m
 kubectl -n shop wait deployment --all --for=condition=Available --timeout=2m

@@ -1,8 +1,8 @@
 /** The example shop's files: `resources/example` in the product, and `shop` in a lab's workspace. */
 import { lstatSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { removePathSync } from '../../kernel/busy-files.node.ts'
 import { loadExampleFiles } from '../host/loading.ts'
+import { writeStaged } from './staged.ts'
 
 const folderIn = (workspace: string): string => join(workspace, 'shop')
 const exists = (path: string): boolean => lstatSync(path, { throwIfNoEntry: false }) !== undefined
@@ -26,12 +26,13 @@ async function originals(product: string): Promise<Map<string, Buffer>> {
 /** Replaces the workspace's shop with the original. */
 export async function restoreExampleFiles(workspace: string, product: string): Promise<void> {
   const files = await originals(product)
-  removePathSync(folderIn(workspace))
-  for (const [name, bytes] of files) {
-    const path = join(folderIn(workspace), name)
-    mkdirSync(dirname(path), { recursive: true })
-    writeFileSync(path, bytes)
-  }
+  writeStaged(folderIn(workspace), (staging) => {
+    for (const [name, bytes] of files) {
+      const path = join(staging, name)
+      mkdirSync(dirname(path), { recursive: true })
+      writeFileSync(path, bytes)
+    }
+  })
 }
 
 /** Copies the shop into a workspace that has none. */

@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, lstatSync, writeFileS
 import { join } from 'node:path'
 import { readTextFile } from '../host/read-text-file.ts'
 import { writePrivate } from './lab-file.ts'
+import { writeStaged } from './staged.ts'
 
 /** Names the samples that a lab has received, one to a line. */
 const recordOf = (lab: string): string => join(lab, 'samples')
@@ -24,7 +25,7 @@ export function addSamples(lab: string, product: string): void {
   for (const name of added) {
     const target = join(workspace, name)
     if (lstatSync(target, { throwIfNoEntry: false })) continue
-    copy(samples.get(name)!, target)
+    writeStaged(target, (staging) => copy(samples.get(name)!, staging))
   }
   record(lab, [...received, ...added])
 }

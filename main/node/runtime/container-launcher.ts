@@ -6,6 +6,7 @@ import { systemMemoryBytes } from '../machine-usage.ts'
 import type { Container } from './container.ts'
 import { containerFiles } from './container-files.ts'
 import { LogSink } from './container-log.ts'
+import { diskArray } from './network-disks.ts'
 import { nullFile, type OpenFile } from './processes/open-file.ts'
 import { PidNamespace } from './processes/pid-namespace.ts'
 import { Pipe } from './processes/pipe.ts'
@@ -314,6 +315,11 @@ export class ContainerLauncher {
       this.#options.onAssumedExit?.(assumptionsOf(container, sandbox.config))
     if (refusal && exitCode !== 0 && !container.stopping && !mayBeLimit(container, refusal))
       container.refusals?.endedBy(refusal, this.#process.kernel.now())
+    // Work that the API records as completed is not repeated after a crash, so its files must be on the disk first.
+    if (exitCode === 0 && !container.stopping) {
+      this.#state.kept.expedite()
+      diskArray(this.#process.kernel).expedite()
+    }
     container.finish({
       time: this.#process.kernel.now(),
       exitCode,

@@ -83,6 +83,11 @@ export class DiskArray {
     return this.#kept?.save() ?? true
   }
 
+  /** Saves the changes so far before any output. */
+  expedite(): void {
+    this.#kept?.expedite()
+  }
+
   #directory(kind: 'disks' | 'snapshots'): DirectoryInode {
     return this.#root.get(kind) as DirectoryInode
   }

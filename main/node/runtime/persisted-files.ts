@@ -74,6 +74,11 @@ export class PersistedFiles {
     this.#changed('any-output')
   }
 
+  /** Like `markEdited`, for the changes that were already reported. It costs nothing if there are none. */
+  expedite(): void {
+    if (this.#saved === undefined) this.markEdited()
+  }
+
   /** Writes the tree if it changed. A failure is reported and returns false; the next save tries again. */
   save(): boolean {
     try {

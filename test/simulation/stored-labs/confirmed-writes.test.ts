@@ -75,6 +75,8 @@ async function open(folder = mkdtempSync(join(scratch, 'lab-')), time = epoch, i
       await this.until(() => run.exitCode !== undefined)
       return run
     },
+    /** Waits as a response of the API does. */
+    respond: () => new Promise<void>((resolve) => disks.gate(resolve)),
     /** Reopens the files as they are at this instant. */
     async kill(boots = true) {
       const copy = mkdtempSync(join(scratch, 'lab-'))
@@ -212,5 +214,31 @@ test("moving a stopped etcd's data survives a kill", async () => {
   const reopened = await lab.kill(false)
   const { files } = reopened.lab.cluster.nodes.get('controlplane')!.host
   expect([files.list('/var/lib/etcd'), files.list('/srv/old/wal').length]).toEqual([[], 1])
+  await reopened.close()
+})
+
+test('what a completed container wrote survives a kill, since it does not run again', async () => {
+  const lab = await open()
+  const spec = {
+    restartPolicy: 'Never',
+    volumes: [{ name: 'out', hostPath: { path: '/srv' } }],
+    containers: [
+      {
+        name: 'helper',
+        image: 'busybox',
+        command: ['sh', '-c', 'sleep 2; mkdir /out/volume'],
+        volumeMounts: [{ name: 'out', mountPath: '/out' }],
+      },
+    ],
+  }
+  const pod = JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'helper' }, spec })
+  expect((await lab.run(`echo '${pod}' | kubectl create -f -`)).exitCode).toBe(0)
+  const hasVolume = ({ lab }: Awaited<ReturnType<typeof open>>): boolean =>
+    lab.cluster.nodes.get('controlplane')!.host.files.exists('/srv/volume')
+  await lab.respond()
+  await lab.until(() => hasVolume(lab))
+  await lab.respond()
+  const reopened = await lab.kill(false)
+  expect(hasVolume(reopened)).toBe(true)
   await reopened.close()
 })
