@@ -198,8 +198,10 @@ function checkStoredLab(lab: string, given: GivenFlags, wanted: LabSpec): void {
   const found = stored && contradiction(given, wanted, stored)
   if (!found) return
   const flag = `--${found.flag}`
+  // The user may have upgraded the cluster since.
+  const verb = found.flag === 'kubernetes-version' ? 'was created' : 'already exists'
   throw new UsageError(
-    `${flag} asks for ${found.wanted}, but lab "${lab}" already exists with ${found.stored}. ` +
+    `${flag} asks for ${found.wanted}, but lab "${lab}" ${verb} with ${found.stored}. ` +
       `To open that lab, leave out ${flag}. To create another lab, add --lab with a new name.`,
   )
 }

@@ -58,9 +58,10 @@ test.each([
 ])('a lab of "%s" refuses %s', async (created, line, wanted, stored) => {
   await create(created)
   const [flag] = line.split(' ')
+  const verb = flag === '--kubernetes-version' ? 'was created' : 'already exists'
   await expect(parse(line)).rejects.toEqual(
     new UsageError(
-      `${flag} asks for ${wanted}, but lab "x" already exists with ${stored}. ` +
+      `${flag} asks for ${wanted}, but lab "x" ${verb} with ${stored}. ` +
         `To open that lab, leave out ${flag}. To create another lab, add --lab with a new name.`,
     ),
   )
