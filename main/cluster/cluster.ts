@@ -44,6 +44,7 @@ import { preJoinTemplates } from './pre-join/templates.ts'
 import { missingManager } from './startup/managers.ts'
 import { clusterVersion } from './startup/cluster-version.ts'
 import { uidRepairListener } from './startup/uid-repair.ts'
+import { VolumeMigration } from './startup/volume-migration/volume-migration.ts'
 import { stopWorkloads } from './shutdown.ts'
 import { StoredNotes } from './stored-notes.ts'
 import { placeholderSecrets } from './placeholder-secrets.ts'
@@ -111,6 +112,7 @@ export class Cluster {
   readonly #onPlaceholder = placeholderSecrets(this)
   readonly #history: History
   readonly #uidRepair: ReturnType<typeof uidRepairListener> | undefined
+  readonly #volumeMigration = new VolumeMigration(this)
   readonly #storedNotes: StoredNotes
   readonly storedAssumptions: StoredAssumptions
   /** The token with which machines join. Undefined until the API server has it. */
@@ -183,6 +185,7 @@ export class Cluster {
         !this.pacer.suspended && (this.pacer.state !== 'running' || this.pacer.speed === Infinity),
     })
     for (const machineSpec of spec.machines) this.#addNode(machineSpec, options.backingOf?.(machineSpec.name))
+    this.#volumeMigration.markIfEarlier()
     mapLocalPorts(this.machines.get(spec.machines[0]!.name)!.stack, spec)
     // The underscore keeps this from colliding with a machine's name.
     const shared = options.backingOf?.('network_disks')
@@ -282,6 +285,7 @@ export class Cluster {
           () => this.images.placeholders(),
         ),
       uidRepair: this.#uidRepair,
+      migration: this.#volumeMigration,
       resolveSshTarget: (name) => this.resolveSshTarget(name, machineSpec.name),
       labNodes: () => [...this.nodes.values()].map((each) => each.seenFrom(machineSpec.name)),
       placeholderImageOf: (pod) => this.images.placeholderImageOf(pod),

@@ -22,13 +22,15 @@ export interface PlaceholderContainer {
   readonly chosen: boolean
 }
 
-/** A VOLUME of a container's image that holds files, and lies below one of the container's mounts. */
+/** A VOLUME of a container's image that lies below one of the container's mounts, and holds or hides files. */
 export interface CoveredVolume {
   readonly namespace: string
   readonly pod: string
   readonly container: string
   readonly volume: string
   readonly mountPath: string
+  /** The mounted volume has files in that directory, which the container cannot see. */
+  readonly hidesFiles: boolean
 }
 
 /** In place of an image: every one whose repository the catalogue lacks, and that cannot be downloaded. */

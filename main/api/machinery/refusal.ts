@@ -37,6 +37,15 @@ export interface Elsewhere {
   readonly mountPath?: string | undefined
 }
 
+/** Where a server's version keeps its data, when the data or the volume is where earlier versions kept it. */
+export interface DataLayout {
+  readonly expected: string
+  /** Where this version's volume belongs. */
+  readonly mountPath: string
+  /** The refused directory holds a database. Otherwise it is a volume that would stay unused. */
+  readonly hasData: boolean
+}
+
 export type Access = 'read' | 'write' | 'execute'
 
 export type RefusalReason =
@@ -75,6 +84,7 @@ export type RefusalReason =
   | { readonly type: 'capability'; readonly capability?: string | undefined }
   | { readonly type: 'port'; readonly port: number; readonly holder: Holder }
   | { readonly type: 'lock'; readonly holder: Holder }
+  | ({ readonly type: 'data-layout' } & DataLayout)
 
 export interface Refusal<R extends RefusalReason = RefusalReason> {
   readonly reason: R

@@ -1,6 +1,7 @@
 import type { PersistentVolume, Pod } from '../../api/generated/types.ts'
 import { keyOf } from '../../api/machinery/object.ts'
-import type { StoredEntry, UidChange } from '../../control-plane/apiserver/uid-repair/plan.ts'
+import type { StoredEntry } from '../../control-plane/apiserver/migration/stored-entries.ts'
+import type { UidChange } from '../../control-plane/apiserver/uid-repair/plan.ts'
 import type { UidRepairListener } from '../../control-plane/apiserver/uid-repair/repair.ts'
 import type { Machine } from '../../kernel/machine.ts'
 import { podsDirectory } from '../../node/machine-files.ts'

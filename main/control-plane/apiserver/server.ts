@@ -58,6 +58,7 @@ import { Storage } from './storage/storage.ts'
 import { StoredObjects } from './storage/stored-objects.ts'
 import type { WatchCache } from './storage/watch-cache.ts'
 import { exposeWatchCache } from './storage/watch-cache-view.ts'
+import { migrateObjects, type ObjectMigration } from './migration/stored-entries.ts'
 import { repairUids, type UidRepairListener } from './uid-repair/repair.ts'
 import { webhookPlugins } from './webhooks/plugins.ts'
 import { WebhookMetrics } from './webhooks/webhook-metrics.ts'
@@ -109,6 +110,7 @@ export interface ApiServerOptions extends LifecycleOptions, KubeletOptions {
   readonly onChange?: ChangeListener
   /** If set, objects that share a UID get new ones before the server is ready. */
   readonly uidRepair?: UidRepairListener
+  readonly migration?: ObjectMigration
   readonly compactsAtStart?: boolean
   /** Receives startup errors. Defaults to the journal. */
   readonly print?: (text: string) => void
@@ -265,6 +267,7 @@ export function kubeApiserver(options: ApiServerOptions): (process: Process) => 
       for (;;) {
         try {
           if (options.uidRepair) await repairUids(resources, storage, options.uidRepair)
+          if (options.migration?.isPending) await migrateObjects(resources, storage, options.migration)
           await repair.begin()
           await bootstrap(parts, endpoints)
           break

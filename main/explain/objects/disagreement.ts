@@ -81,6 +81,11 @@ export function disagreementOf({ reason, program, user, path, mount, lacks }: Re
       return pair('address in use', `needs port ${reason.port}`, holding(reason.holder))
     case 'lock':
       return pair('locked', 'needs the lock', holding(reason.holder))
+    case 'data-layout':
+      return pair('wrong data directory', `uses ${reason.expected}`, [
+        reason.hasData ? 'The data' : place,
+        `is at ${path}`,
+      ])
   }
 }
 

@@ -1,5 +1,5 @@
 import type { ContainerConfig, Mount, PodSandboxConfig } from '../cri.ts'
-import { createVolumeDirectories } from './covered-volumes.ts'
+import { mountNestedVolumes } from './covered-volumes.ts'
 import { cgroupFiles } from './files/cgroup-files.ts'
 import { devices } from './files/devices.ts'
 import { FileError } from '../file-error.ts'
@@ -30,10 +30,10 @@ export function containerFiles(options: {
   const root = image.root()
   const user = userOf(config.user ?? image.config.user, root)
   const kernel = processes.kernel
-  createVolumeDirectories(image, config, state)
+  const nested = mountNestedVolumes(image, config, state)
   return new FileSystem({
-    root,
-    mounts: new ContainerMounts(state, sandbox, options.ips, options.shm, config, processes, root),
+    root: nested.root,
+    mounts: new ContainerMounts(state, sandbox, options.ips, options.shm, config, processes, root, nested.mounts),
     now: () => kernel.now(),
     uid: user.uid,
     gid: user.gid,
@@ -78,7 +78,7 @@ class ContainerMounts implements MountTable {
   /** The configured mounts by resolved target path. A later one shadows an earlier one. */
   readonly #configured = new Map<string, Mount>()
   #made: Map<string, MountPoint> | undefined
-  /** Mounts that the container created itself. */
+  /** The image's VOLUMEs below other mounts, and the mounts that the container created itself. */
   #own: Map<string, MountPoint> | undefined
 
   constructor(
@@ -89,7 +89,9 @@ class ContainerMounts implements MountTable {
     config: ContainerConfig,
     processes: PidNamespace,
     root: DirectoryInode,
+    own: Map<string, MountPoint> | undefined,
   ) {
+    this.#own = own
     this.#root = root
     this.#state = state
     this.#sandbox = sandbox

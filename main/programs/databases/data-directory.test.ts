@@ -68,9 +68,8 @@ describe('two servers', () => {
 describe("PostgreSQL 18's data directory", () => {
   const home = '/var/lib/postgresql'
   const earlier = `${home}/data`
-  const note = "orrery: PostgreSQL 18's refusal"
 
-  test.each(['postgres:18', 'postgres:18.1-alpine'])(
+  test.each(['postgres', 'postgres:alpine', 'postgres:18', 'postgres:18.1-alpine'])(
     '%s refuses an empty volume at the earlier path',
     async (image) => {
       const server = await start(image, volume(earlier))
@@ -80,30 +79,45 @@ describe("PostgreSQL 18's data directory", () => {
   )
 
   test.each([
-    ['postgres:18', home, {}, `${home}/18/docker`, false],
-    ['postgres:18', earlier, { PGDATA: earlier }, earlier, false],
-    ['postgres:17', earlier, {}, earlier, false],
-    ['postgres', home, {}, `${home}/18/docker`, false],
-    ['postgres', earlier, {}, earlier, true],
-    ['postgres:alpine', earlier, {}, earlier, true],
-  ])('%s with a volume at %s and %j uses %s', async (image, path, variables, folder, hasNote) => {
+    ['postgres:18', home, {}, `${home}/18/docker`],
+    ['postgres:18', earlier, { PGDATA: earlier }, earlier],
+    ['postgres:17', earlier, {}, earlier],
+    ['postgres', home, {}, `${home}/18/docker`],
+  ])('%s with a volume at %s and %j uses %s', async (image, path, variables, folder) => {
     const server = await start(image, volume(path), variables)
     expect(server.log()).toMatch(ready)
-    expect(server.log().includes(note)).toBe(hasNote)
     expect(node.files.exists(`/srv${folder}/PG_VERSION`)).toBe(true)
   })
 
   test.each([
-    [earlier, earlier],
-    [home, home],
-    [earlier, home],
-  ])('data from a volume at %s keeps working at %s', async (before, containerPath) => {
+    [earlier, earlier, earlier],
+    [home, home, earlier],
+    [earlier, home, home],
+  ])('data from a volume at %s is refused at %s, until PGDATA is %s', async (before, containerPath, folder) => {
     const mounts = volume(before)
     await (await start('postgres', mounts, { PGDATA: earlier })).kill()
-    for (const image of ['postgres', 'postgres:18']) {
-      const server = await start(image, [{ ...mounts[0]!, containerPath }])
-      expect(server.log()).toMatch(new RegExp(`${note}[^]*Skipping initialization[^]*ready to accept`))
-      await server.kill()
-    }
+    const moved = [{ ...mounts[0]!, containerPath }]
+    const refused = await start('postgres', moved)
+    expect(refused.log()).toMatch(new RegExp(`PostgreSQL data in:\\s+${folder}\\n`))
+    expect(await refused.exitCode()).toBe(1)
+    const server = await start('postgres', moved, { PGDATA: folder })
+    expect(server.log()).toMatch(/Skipping initialization[^]*ready to accept/)
+  })
+})
+
+describe("a volume above an image's VOLUME", () => {
+  test.each([
+    ['postgres:16', '/var/lib/postgresql', 'data'],
+    ['mysql', '/var/lib', 'mysql'],
+    ['mongo', '/data', 'db'],
+  ])('does not get the files of %s', async (image, parent, name) => {
+    const mounts = volume(parent)
+    const first = await start(image, mounts)
+    expect(first.log()).toMatch(ready)
+    await first.sh(`touch ${parent}/beside ${parent}/${name}/inside`)
+    await first.kill()
+    expect(node.files.list(`/srv${parent}/${name}`)).toEqual([])
+    const second = await start(image, mounts)
+    expect((await second.sh(`ls ${parent}/beside ${parent}/${name}/inside`)).out).toBe(`${parent}/beside\n`)
   })
 })

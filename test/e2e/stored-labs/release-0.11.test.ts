@@ -40,7 +40,7 @@ afterEach(async () => {
   rmSync(home, { recursive: true })
 })
 
-test('the databases show their rows, and keep a new one over a restart', slow, async () => {
+test('the databases show their rows, and keep a new one over a restart and new pods', slow, async () => {
   await open()
   await expectRows('Phobos\nDeimos\n')
   expect(notes()).toBe('second\n')
@@ -48,6 +48,9 @@ test('the databases show their rows, and keep a new one over a restart', slow, a
   await lab!.stop()
 
   await open()
+  await expectRows('Phobos\nDeimos\nIo\n')
+  const deleted = await orrery('kubectl -n kept delete pod --all'.split(' '), { KUBECONFIG: lab!.facts.kubeconfig })
+  expect(deleted.code).toBe(0)
   await expectRows('Phobos\nDeimos\nIo\n')
 })
 

@@ -8,8 +8,8 @@ import { bootedLab, type SimulatedLab } from './simulated-lab.ts'
 type Options = Parameters<typeof bootedLab>[0]
 
 interface ReopenOptions {
-  /** Marks the nodes' files as stored by an earlier release: 2 for Orrery 0.4, 3 for 0.6, and 4 for 0.10. */
-  readonly asVersion?: 2 | 3 | 4 | undefined
+  /** Marks the nodes' files as stored by an earlier release: 2 for Orrery 0.4, 3 for 0.6, 4 for 0.10, and 5 for 0.11. */
+  readonly asVersion?: 2 | 3 | 4 | 5 | undefined
   /** The containers lose their power, as in a checkpoint. */
   readonly withoutSignals?: boolean
   /** How long the lab stays closed. */

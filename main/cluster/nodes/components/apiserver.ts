@@ -21,7 +21,7 @@ const name = 'kube-apiserver'
 const defaultAddressTypes = ['Hostname', 'InternalDNS', 'InternalIP', 'ExternalDNS', 'ExternalIP']
 
 export function apiserverPrograms(node: NodeContext): ProgramEntry[] {
-  const { machine, options, stored, outbound, history, uidRepair, placeholderImageOf } = node
+  const { machine, options, stored, outbound, history, uidRepair, migration, placeholderImageOf } = node
   // Once for each start of the lab, and on one node.
   let compactsAtStart =
     options.randomness?.isRestart &&
@@ -58,7 +58,14 @@ export function apiserverPrograms(node: NodeContext): ProgramEntry[] {
       files: files.relative,
       print: (text) => void context.stderr.write(text),
       outbound,
-      ...(servesLab && { stored, uidRepair, compactsAtStart, placeholderImageOf, onChange: history.recordChange }),
+      ...(servesLab && {
+        stored,
+        uidRepair,
+        migration,
+        compactsAtStart,
+        placeholderImageOf,
+        onChange: history.recordChange,
+      }),
     })(process)
     void apiServer.ready.then(() => notifyReady(context))
     compactsAtStart = false

@@ -11,6 +11,7 @@ import type { Endpoint } from '../../../kernel/network/connection.ts'
 import type { Scope } from '../../../kernel/scope.ts'
 import type { ApiServer, ApiServerOptions } from '../../../control-plane/apiserver/server.ts'
 import type { Egress } from '../../../control-plane/apiserver/outbound/egress.ts'
+import type { ObjectMigration } from '../../../control-plane/apiserver/migration/stored-entries.ts'
 import type { UidRepairListener } from '../../../control-plane/apiserver/uid-repair/repair.ts'
 import type { StoredObjects } from '../../../control-plane/apiserver/storage/stored-objects.ts'
 import type { Registries } from '../../../node/runtime/images/registry.ts'
@@ -39,6 +40,7 @@ export interface NodeDependencies {
   readonly debugCommand: () => Promise<Program>
   readonly gradeCommand: () => Promise<Program>
   readonly uidRepair: UidRepairListener | undefined
+  readonly migration: ObjectMigration
   /** Resolves an ssh target to its host, or to an error message. */
   readonly resolveSshTarget: (machine: string) => Host | string
   /** Every node, the first control-plane node first. */

@@ -1,12 +1,7 @@
 import type { PersistentVolume, PersistentVolumeClaim, Secret } from '../../../api/generated/types.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { sha256 } from '../../../api/machinery/sha256.ts'
-
-export interface StoredEntry {
-  readonly kind: string
-  readonly object: KubeObject
-  readonly createRevision: number
-}
+import type { StoredEntry } from '../migration/stored-entries.ts'
 
 export interface UidChange extends StoredEntry {
   readonly newUid: string

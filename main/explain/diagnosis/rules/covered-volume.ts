@@ -4,12 +4,9 @@ import type { Snapshot } from '../snapshot.ts'
 import { podField } from '../suspects.ts'
 import { fixStep } from './advice.ts'
 
-/**
- * Reports persistent storage that is mounted above a VOLUME of the image. That works in a lab, but loses data on a real
- * cluster.
- */
+/** Reports persistent storage that is mounted above a VOLUME of the image, and so does not get its data. */
 export function diagnoseCoveredVolume(covered: CoveredVolume, snapshot: Snapshot): Diagnosis | undefined {
-  const { namespace, container, volume, mountPath } = covered
+  const { namespace, container, volume, mountPath, hidesFiles } = covered
   const pod = snapshot.get('Pod', covered.pod, namespace)
   if (!pod?.spec || pod.metadata.deletionTimestamp || snapshot.sources.hidesDiagnoses()) return undefined
   const index = pod.spec.containers.findIndex(({ name }) => name === container)
@@ -19,28 +16,31 @@ export function diagnoseCoveredVolume(covered: CoveredVolume, snapshot: Snapshot
   if (!source || !(source.persistentVolumeClaim ?? source.hostPath ?? source.nfs)) return undefined
   const storage = source.persistentVolumeClaim ? 'The claim' : 'The volume'
   const suspect = podField(pod, ['spec', 'containers', index, 'volumeMounts', mountIndex, 'mountPath'], snapshot)
+  const subPath = subPathOf(covered, volumeMounts[mountIndex]?.subPath)
+  const mount = `${code('mountPath')} to ${code(volume)} and ${code('subPath')} to ${code(subPath)}`
   return {
     origin: pod,
     code: 'covered-volume',
     reason: 'Data not on the volume',
     warning: true,
     cause:
-      `On a real cluster, the data in ${code(volume)} would be lost when the container is replaced. ` +
-      `Image ${code(image)} declares that directory as a ${code('VOLUME')}, so the runtime mounts a new, empty directory there. ` +
-      `${storage} is mounted at the parent directory ${code(mountPath)}, so it would not receive the data.`,
+      (hidesFiles
+        ? `${storage} has files in its directory ${code(subPath)}, but the container cannot see them. `
+        : `The files in ${code(volume)} are stored with the container, and are lost when it restarts or its pod is replaced. `) +
+      `Image ${code(image)} declares ${hidesFiles ? code(volume) : 'that directory'} as a ${code('VOLUME')}, so the runtime mounts a new directory there. ` +
+      `${storage} is mounted at the parent directory ${code(mountPath)}, so it does not receive ${hidesFiles ? 'new' : 'the'} files.`,
     suspects: [suspect],
     evidence: evidence(`Image ${image}`, `VOLUME ${volume}`),
     next: fixStep(
       suspect,
-      `Set ${code('mountPath')} to ${code(volume)}${subPathText(covered, volumeMounts[mountIndex]?.subPath)}`,
+      `Copy the files that you need out of the container, because this change replaces it. Then set ${mount}`,
       pod,
       snapshot,
     ),
   }
 }
 
-/** Advises the `subPath` that keeps the lab's existing data, which is in a subdirectory of the volume. */
-function subPathText({ volume, mountPath }: CoveredVolume, subPath = ''): string {
-  const below = `${subPath}/${volume.slice(mountPath.replace(/\/$/, '').length)}`.split('/').filter(Boolean).join('/')
-  return ` and ${code('subPath')} to ${code(below)}`
+/** The VOLUME's directory in the mounted volume. It exists even without files, so the volume's root is not empty. */
+function subPathOf({ volume, mountPath }: CoveredVolume, subPath = ''): string {
+  return `${subPath}/${volume.slice(mountPath.replace(/\/$/, '').length)}`.split('/').filter(Boolean).join('/')
 }

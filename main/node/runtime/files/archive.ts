@@ -20,8 +20,8 @@ type Entry = readonly [
 export type PathFilter = (path: string, inode: Inode) => boolean
 
 interface Header {
-  /** Absent in version 1, which has no checksum after the contents. Versions 3 to 5 only mark migrations. */
-  readonly version?: 2 | 3 | 4 | 5
+  /** Absent in version 1, which has no checksum after the contents. Versions 3 to 6 only mark migrations. */
+  readonly version?: 2 | 3 | 4 | 5 | 6
   /** System files that must not be installed again. */
   readonly deleted?: readonly string[]
   readonly sequence: number
@@ -121,7 +121,7 @@ export function pack(
   const tails = [...appended].map(([path, { length }]) => [path, length] as const)
   const contentBytes = parts.reduce((sum, part) => sum + part.length, 0)
   const header = new TextEncoder().encode(
-    JSON.stringify({ version: 5, sequence, deleted, contentBytes, entries, tails, charged } satisfies Header),
+    JSON.stringify({ version: 6, sequence, deleted, contentBytes, entries, tails, charged } satisfies Header),
   )
   const bytes = new Uint8Array(4 + header.length + contentBytes + 4)
   new DataView(bytes.buffer).setUint32(0, header.length)

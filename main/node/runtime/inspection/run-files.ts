@@ -3,6 +3,7 @@ import type { Mount } from '../../cri.ts'
 import { existingMounts, mountTarget, podFiles } from '../container-files.ts'
 import { environmentOf } from '../container-launcher.ts'
 import type { Container } from '../container.ts'
+import { nestedVolumes } from '../covered-volumes.ts'
 import { ifReadable } from '../files/config-file.ts'
 import { FileSystem, type MountPoint } from '../files/file-system.ts'
 import { DirectoryInode, FileInode, type Inode } from '../files/inode.ts'
@@ -35,6 +36,8 @@ export class RunFiles {
   /** The paths of the volumes that the node does not have. */
   readonly absent = new Set<string>()
   readonly #mounts: Map<string, MountPoint>
+  /** The image's VOLUMEs below a volume, whose files are in the root. */
+  readonly #nested: readonly string[]
 
   constructor(state: RuntimeState, sandbox: Sandbox, container: Container) {
     const imageRoot = container.image.root()
@@ -60,6 +63,9 @@ export class RunFiles {
       this.volumes.set(path, mount)
       mounts.set(path, point ?? pointOf(new DirectoryInode()))
     }
+    this.#nested = nestedVolumes(container, state).map(({ volume }) => volume)
+    const layer = new FileSystem({ root: this.root, now })
+    for (const path of this.#nested) mounts.set(path, pointOf(inodeAt(layer, path) ?? new DirectoryInode()))
     this.files = new FileSystem({ root: this.root, mounts, now })
   }
 
@@ -77,14 +83,18 @@ export class RunFiles {
 
   /** Like `mountAbove`, but passes over the node's mounts within a volume. */
   volumeAbove(path: string): string | undefined {
-    const above = [...this.volumes.keys()].filter((each) => joinPath(path, '').startsWith(joinPath(each, '')))
-    return above.sort().at(-1)
+    const above = [...this.volumes.keys(), ...this.#nested]
+      .filter((each) => joinPath(path, '').startsWith(joinPath(each, '')))
+      .sort()
+      .at(-1)
+    return above !== undefined && this.volumes.has(above) ? above : undefined
   }
 
   /** Of what lies at a resolved path. A directory belongs to the image if it has one there. */
   layerOf(path: string, inode: Inode): Layer {
     if (this.volumeAbove(path) !== undefined) return 'volume'
-    if (this.mountAbove(path) !== undefined) return 'runtime'
+    const mount = this.mountAbove(path)
+    if (mount !== undefined && !this.#nested.includes(mount)) return 'runtime'
     const original = inodeAt(this.image, path)
     if (inode.kind !== 'directory') return inode.shared && (original || inode.kind === 'link') ? 'image' : 'written'
     return original ? 'image' : this.leadsToMount(path) ? 'runtime' : 'written'

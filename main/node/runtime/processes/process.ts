@@ -1,3 +1,4 @@
+import type { DataLayout } from '../../../api/machinery/refusal.ts'
 import { fitsExec } from '../../../api/machinery/exec-limits.ts'
 import { encodeBytes, normalizeBytes } from '../../../kernel/byte-text.ts'
 import { Clock } from '../../../kernel/clock.ts'
@@ -769,6 +770,10 @@ export class ContainerProcess implements ProcessContext {
 
   refuseLock(path: string, holder: ProcessContext): void {
     this.#namespace.recorder?.lockTaken(this, path, holder)
+  }
+
+  refuseDataDirectory(path: string, layout: DataLayout): void {
+    this.#namespace.recorder?.wrongLayout(this, path, layout)
   }
 
   checkBind(port: number, protocol: Protocol = 'tcp', address = '*'): this {

@@ -1,3 +1,4 @@
+import type { DataLayout } from '../../../api/machinery/refusal.ts'
 import type { UserCommand } from './user-commands.ts'
 import type { Clock } from '../../../kernel/clock.ts'
 import type { HttpHandler } from '../../../kernel/http.ts'
@@ -201,6 +202,8 @@ export interface ProcessContext extends ChildProcess {
   /** Both record that another process has what this one asked for. */
   refusePort(taken: Listener): void
   refuseLock(path: string, holder: ProcessContext): void
+  /** Records that a server does not start with its data or its volume at `path`. */
+  refuseDataDirectory(path: string, layout: DataLayout): void
   readonly resolver: Resolver | undefined
   readonly clock: Clock
   readonly random: Random

@@ -1,4 +1,4 @@
-import type { Holder, RecordedRefusal, Refusal } from '../../../api/machinery/refusal.ts'
+import type { DataLayout, Holder, RecordedRefusal, Refusal } from '../../../api/machinery/refusal.ts'
 import { nearestName } from '../../../api/machinery/nearest-name.ts'
 import type { Listener } from '../../../kernel/network/stack.ts'
 import { byteOrderMark } from '../../../kernel/text-file.ts'
@@ -65,6 +65,11 @@ export class RefusalRecorder {
   lockTaken(caller: ProcessContext, path: string, holder: ProcessContext): void {
     const mount = mountOf(this.#scene(caller.files), path)
     this.#record(caller, { reason: { type: 'lock', holder: this.#holder(caller, holder) }, path, mount }, caller.files)
+  }
+
+  wrongLayout(caller: ProcessContext, path: string, layout: DataLayout): void {
+    const mount = mountOf(this.#scene(caller.files), path)
+    this.#record(caller, { reason: { type: 'data-layout', ...layout }, path, mount }, caller.files)
   }
 
   #holder(caller: ProcessContext, process: ProcessContext | undefined): Holder {

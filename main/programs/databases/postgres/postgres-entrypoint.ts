@@ -4,16 +4,14 @@ import { startOrReport } from '../../coreutils/processes/launch-tools.ts'
 import { dropRoot } from '../drop-root.ts'
 import { withSecretFiles } from '../secret-variable.ts'
 import { dataDirectoryOf } from './startup.ts'
-import { noteEarlierLayout } from './data-layout.ts'
 
 /** The postgres image's entrypoint. The server itself initializes the database. */
 export const postgresEntrypoint: Program = async (context) => {
   const words = context.argv.slice(1)
   const command = words.length === 0 || words[0]!.startsWith('-') ? ['postgres', ...words] : words
   if (command[0] !== 'postgres') return startOrReport(context, command)
-  const env = new Map(await withSecretFiles(context, /^POSTGRES_(?:PASSWORD|USER|DB|INITDB_ARGS)$/))
+  const env = await withSecretFiles(context, /^POSTGRES_(?:PASSWORD|USER|DB|INITDB_ARGS)$/)
   const folder = dataDirectoryOf(context)
-  if (noteEarlierLayout(context, folder)) env.set('PGDATA', folder)
   if (context.userId !== 0) return startOrReport(context, command, env)
   const { files } = context
   // initdb reports a directory that cannot be created or changed.

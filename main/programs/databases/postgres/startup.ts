@@ -9,7 +9,7 @@ import { postgresOptions } from './options.ts'
 import { admitParameter, filesIn, readParameterFile } from './parameter-file.ts'
 import { postgresVariables } from './parameters.ts'
 import { absolutePath } from '../../../node/runtime/files/path.ts'
-import { defaultDataDirectory } from './data-layout.ts'
+import { earlierFolder } from './data-layout.ts'
 
 export interface ServerOptions {
   readonly hosts: readonly string[]
@@ -49,7 +49,7 @@ export async function checkInvocation(context: ProcessContext): Promise<void> {
 
 export function dataDirectoryOf(context: ProcessContext): string {
   const given = parametersOf(context.argv).get('data_directory')
-  return absolutePath(context.cwd, given ?? defaultDataDirectory(context))
+  return absolutePath(context.cwd, given ?? context.env.get('PGDATA') ?? earlierFolder)
 }
 
 /**

@@ -8,6 +8,7 @@ import { inputsOf, mountedFiles, occurrences } from '../../rules/container-input
 import { containerField, containerNamed, type PodContainer } from '../../rules/container-subject.ts'
 import { podField, workloadOf } from '../../suspects.ts'
 import { mountedAt, nameOf, type Case, type ReasonOf, type Ruling, type SpecPatch } from './case.ts'
+import { ruleOnDataLayout } from './data-layout.ts'
 import { ruleOnMissing, windowsLineEnds } from './missing.ts'
 import { ruleOnFull, ruleOnMountPoint, ruleOnReadOnly, ruleOnWrongType, wrongSubPath } from './mounts.ts'
 import { ruleOnCapability, ruleOnMode, ruleOnOwner } from './permissions.ts'
@@ -117,6 +118,8 @@ function rule(refusal: Case): Ruling {
       return ruleOnPort({ ...refusal, reason })
     case 'lock':
       return ruleOnLock({ ...refusal, reason })
+    case 'data-layout':
+      return ruleOnDataLayout({ ...refusal, reason })
   }
 }
 
@@ -148,6 +151,8 @@ export function refusedText({ reason, path: given = '' }: Refusal): string {
       return `cannot listen on port ${code(reason.port)}`
     case 'lock':
       return `cannot lock ${path}`
+    case 'data-layout':
+      return `does not use the ${reason.hasData ? 'database in' : 'volume at'} ${path}`
   }
 }
 

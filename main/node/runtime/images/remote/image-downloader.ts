@@ -38,7 +38,7 @@ export const builtImageLimits: ImageLimits = {
 
 /** Pods of one rollout share a lookup, which spares the user's rate limit. */
 const lookupValidMs = 5_000
-const indexDepthMax = 3
+export const indexDepthMax = 3
 const labIsFull = `this lab's images fill their ${pullLimits.labBytes / mebibyte} MiB of memory`
 
 export interface DownloaderOptions {

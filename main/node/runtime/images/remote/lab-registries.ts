@@ -1,5 +1,5 @@
 import type { Disk } from '../../../../kernel/disk.ts'
-import type { ImageManifest } from '../image.ts'
+import type { ImageConfig, ImageManifest } from '../image.ts'
 import { canonicalReference, parseReference, repositoryOf, type ImageReference } from '../reference.ts'
 import {
   catalogueRegistries,
@@ -9,9 +9,10 @@ import {
   type RegistryCaller,
 } from '../registry.ts'
 import { notDownloaded, placeholderImage } from './foreign-image.ts'
-import { ImageDownloader, type DownloaderOptions } from './image-downloader.ts'
+import { ImageDownloader, indexDepthMax, type DownloaderOptions } from './image-downloader.ts'
 import { labRegistryClient } from './lab-registry-client.ts'
 import { isLabRegistry } from './lab-registry.ts'
+import { readConfig, readManifest } from './oci-documents.ts'
 import { PullFailure } from './pull-failure.ts'
 import { registryOrigin } from './registry-client.ts'
 import { StoredImages } from './stored-images.ts'
@@ -91,6 +92,25 @@ export class LabRegistries implements Registries {
       this.#missing.delete(requested)
       return image
     }
+  }
+
+  /** The config of a built-in or downloaded image, without a pull. Call inside an event. */
+  knownConfig(reference: ImageReference): ImageConfig | undefined {
+    const builtIn = this.#options.catalogue.find(reference)
+    if (builtIn) return builtIn.config
+    const { stored } = this.#open()
+    try {
+      let digest = stored.digestOf(canonicalReference(reference))
+      for (let depth = 0; digest && depth <= indexDepthMax; depth++) {
+        const manifest = readManifest(stored.blob(digest) ?? new Uint8Array())
+        if ('config' in manifest) return readConfig(stored.blob(manifest.config.digest) ?? new Uint8Array()).config
+        digest = manifest.digest
+      }
+    } catch (error) {
+      // A damaged image is downloaded again.
+      if (!(error instanceof PullFailure)) throw error
+    }
+    return undefined
   }
 
   missing(): MissingImage[] {
