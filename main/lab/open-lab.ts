@@ -192,6 +192,7 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
       ])
       await remotes.close()
       await Promise.all([terminals, ...otherTerminals.values()].map((each) => each.closeAll()))
+      await branches.keepAtQuit().catch((error: Error) => current.own.warn(`the branch was not saved: ${error.message}`))
       await current.close()
     },
   }

@@ -44,6 +44,8 @@ export interface BranchState {
   readonly allowed: boolean
   /** The branch is the open lesson's. That of the user's lab waits in the background. */
   readonly inLesson?: boolean
+  /** The lab that the branch was saved as when Orrery last quit. Only one event has it. */
+  readonly keptAs?: string
 }
 
 export interface RefusedBranch {
@@ -53,7 +55,7 @@ export interface RefusedBranch {
   readonly checkpoint?: string
 }
 
-/** A lab has at most one branch. It ends only when it is kept, discarded or replaced, or when Orrery quits. */
+/** A lab has at most one branch. A discarded or replaced one goes to Recently deleted, and a quit saves it as a lab. */
 export interface BranchCalls {
   /** Resolves with null once the branch is shown, or with the reason why it was refused. */
   'branch.create': { readonly argument: BranchRequest; readonly result: RefusedBranch | null }

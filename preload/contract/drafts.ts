@@ -28,6 +28,9 @@ export const draftKey = ({ type, lab, name }: DraftSource): string => `${type}:$
 
 export interface DraftCalls {
   'drafts.write': { readonly argument: Draft; readonly result: null }
+  /** Moves a draft to Recently deleted, unless it is only in memory. */
+  'drafts.discard': { readonly argument: DraftSource; readonly result: null }
+  /** For a draft that was applied or saved. */
   'drafts.remove': { readonly argument: DraftSource; readonly result: null }
 }
 

@@ -37,6 +37,8 @@ export interface BroughtBack {
   readonly lab?: string
   /** The id of the entry that holds what it replaced. */
   readonly undo?: string | undefined
+  /** The id of the lesson or exam that the window had to leave for this, and that it opens again. */
+  readonly reopens?: { readonly lesson: string } | { readonly exam: string }
 }
 
 export interface TrashCalls {

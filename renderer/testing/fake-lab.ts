@@ -241,6 +241,7 @@ export function fakeLab(
       'exercise.discard': unsupported,
       'exercise.pack': unsupported,
       'drafts.write': () => null,
+      'drafts.discard': () => null,
       'drafts.remove': () => null,
       'files.choose': unsupported,
       'files.open': unsupported,

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { BranchProgress, ExactMoment, Moment, TypedCommand } from '../../../preload/contract/moment.ts'
 import type { RecordingBridge } from '../../experiments/replay/recording.ts'
+import { markKeysCopied } from '../../cluster-thread/key-provenance.node.ts'
 import { copyPortAccess } from '../../cluster-thread/port-access-file.node.ts'
 import { revisionFloorFile, untrustedFile } from '../../cluster-thread/storage-layout.ts'
 import { Checkpoints } from '../checkpoints/checkpoints.ts'
@@ -95,19 +96,25 @@ export async function keepBranch(branch: Lab, name: string): Promise<void> {
   if (!branch.origin) throw new LabUsageError('only a running branch can be kept')
   if (branch.options.replay)
     throw new LabUsageError("a replay's branch cannot be kept as a lab, because anyone can compute its keys")
-  const { home, product } = branch.options
+  const { home } = branch.options
   await new LabStore(home).build(name, async (folder) => {
-    const to = join(folder, 'disks')
-    const { revisionFloor } = await ask(branch, (thread) => thread.call('recording.saveDisks', { to }))
-    if (revisionFloor) writePrivate(join(folder, revisionFloorFile), String(revisionFloor))
-    if (isUntrusted(branch)) writePrivate(join(folder, untrustedFile), '')
-    copyPortAccess(branch.folder, folder)
-    const { pki, picture } = readLabFile(branch.folder) ?? {}
-    writeLabFile(folder, { spec: branch.spec, pki, picture })
-    await copyTree(branch.workspace, join(folder, 'workspace'))
-    declineSamples(folder, product)
+    await writeBranch(branch, folder)
+    markKeysCopied(branch.folder, home)
     await flushTree(folder)
   })
+}
+
+/** Writes a running branch into an empty folder, as a stored lab. */
+export async function writeBranch(branch: Lab, folder: string): Promise<void> {
+  const to = join(folder, 'disks')
+  const { revisionFloor } = await ask(branch, (thread) => thread.call('recording.saveDisks', { to }))
+  if (revisionFloor) writePrivate(join(folder, revisionFloorFile), String(revisionFloor))
+  if (isUntrusted(branch)) writePrivate(join(folder, untrustedFile), '')
+  copyPortAccess(branch.folder, folder)
+  const { pki, picture } = readLabFile(branch.folder) ?? {}
+  writeLabFile(folder, { spec: branch.spec, pki, picture })
+  await copyTree(branch.workspace, join(folder, 'workspace'))
+  declineSamples(folder, branch.options.product)
 }
 
 function isUntrusted({ options, folder }: Lab): boolean {

@@ -7,6 +7,7 @@ import type { Lab } from '../lifecycle/lab.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import { BranchError, branchLab, currentMoment, keepBranch, momentBefore, typedCommands } from './branch.ts'
 import { compareLabs } from './compare.ts'
+import { keepAtQuit, takeKeptName, trashBranch } from './kept-branch.ts'
 import type { LessonLabs } from './lesson-labs.ts'
 import { TrailKeeper, type TrailSource } from './trail-keeper.ts'
 
@@ -116,7 +117,20 @@ export class BranchController {
 
   async discard(): Promise<void> {
     await this.cancel()
-    await this.#change((_, lesson) => (lesson ?? this.#current).setBranch(undefined))
+    await this.#change((_, lesson) => this.#setBranch(lesson, undefined))
+  }
+
+  /** Saves the branch of the user's lab, before Orrery quits. A lesson stores its own. */
+  keepAtQuit(): Promise<void> {
+    return this.#current.exclusive(async () => {
+      const { branch, own } = this.#current
+      if (branch) await keepAtQuit(branch, own)
+    })
+  }
+
+  /** Returns, once, the lab that the branch of the user's lab became at the last quit. */
+  takeKeptName(): string | undefined {
+    return takeKeptName(this.#current.own)
   }
 
   compare(at?: number): Promise<Comparison> {
@@ -177,11 +191,18 @@ export class BranchController {
         const earlier = branch && (goingBack || source === branch) ? this.#splits.get(branch) : undefined
         const shared = earlier && earlier.splitAt < split.splitAt ? earlier : split
         this.#splits.set(goingBack && branch && source !== branch ? branch : lab, shared)
-        await (goingBack ? lesson!.replace(lab, split.label) : labs.setBranch(lab))
+        await (goingBack ? lesson!.replace(lab, split.label) : this.#setBranch(lesson, lab))
       })
     } finally {
       if (labs.branch !== lab && lesson?.original !== lab) await lab.dispose()
     }
+  }
+
+  /** The previous branch goes to Recently deleted. If that fails, it keeps running. */
+  async #setBranch(lesson: LessonLabs | undefined, next: Lab | undefined): Promise<void> {
+    const { branch, own } = this.#current
+    if (!lesson && branch) await trashBranch(branch, own)
+    await (lesson ?? this.#current).setBranch(next)
   }
 
   get #nextName(): string {

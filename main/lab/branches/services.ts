@@ -31,7 +31,8 @@ export function branchServices(branches: BranchController): BranchServices {
     },
     streams: {
       'branch.state': (_, emit) => {
-        emit(branches.state)
+        const keptAs = branches.takeKeptName()
+        emit({ ...branches.state, ...(keptAs && { keptAs }) })
         // Every window that can branch listens to this.
         const stops = [branches.onChange(() => emit(branches.state)), branches.trails.addWindow()]
         return () => stops.splice(0).forEach((stop) => stop())

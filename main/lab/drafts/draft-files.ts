@@ -2,12 +2,14 @@ import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readdirSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { draftKey, isTooLarge, type Draft, type DraftSource } from '../../../preload/contract/drafts.ts'
+import type { TrashEntry } from '../../../preload/contract/trash.ts'
 import { removePathSync } from '../../kernel/busy-files.node.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import { labNameProblem } from '../host/paths.ts'
 import { readTextFile } from '../host/read-text-file.ts'
 import { privateFolders } from '../store/folders.ts'
 import { writePrivate } from '../store/lab-file.ts'
+import { Trash } from '../store/trash.ts'
 
 const version = 1
 const folderName = 'drafts'
@@ -61,6 +63,22 @@ export class DraftFiles {
 
   remove(source: DraftSource): void {
     for (const path of this.#pathsOf(source)) removePathSync(path)
+  }
+
+  /** Moves a draft to Recently deleted, if it is stored. */
+  discard(source: DraftSource): TrashEntry | undefined {
+    const path = this.#pathsOf(source).find((each) => existsSync(each))
+    const label = { kind: 'draft', title: `Draft of ${source.name}`, details: { lab: source.lab } }
+    return path === undefined ? undefined : new Trash(this.#home).put(path, label)
+  }
+
+  /** Stores the draft in the file `path`, and moves one with the same key to Recently deleted. */
+  adopt(path: string, lab: string): { readonly draft: Draft; readonly replaced: TrashEntry | undefined } {
+    const [found] = read(path, lab)
+    if (!found) throw new LabUsageError(`the draft in ${path} cannot be read`)
+    const replaced = this.discard(found.draft)
+    this.write(found.draft)
+    return { draft: found.draft, replaced }
   }
 
   /** Where the draft belongs, and then where it is if it was written before its lab was stored. */

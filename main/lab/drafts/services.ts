@@ -3,12 +3,14 @@ import {
   type Draft,
   type DraftCalls,
   type DraftEvent,
+  type DraftSource,
   type DraftStreams,
   type KeptDraft,
 } from '../../../preload/contract/drafts.ts'
 import { realClusterPrefix } from '../../../preload/contract/remote.ts'
 import type { LabServices } from '../../../preload/contract/services.ts'
 import { rethrow } from '../errors/rethrow.ts'
+import type { WayBack } from '../lifecycle/way-back.ts'
 import { checkedDraft, checkedSource, DraftFiles } from './draft-files.ts'
 import { mayHoldSecret } from './secrets.ts'
 
@@ -17,11 +19,23 @@ interface DraftServices {
   readonly streams: Pick<LabServices['streams'], keyof DraftStreams>
 }
 
+/** The windows of this process, each with its home folder. */
+const listeners = new Map<(event: DraftEvent) => void, string>()
+
+function announce(home: string, event: DraftEvent): void {
+  for (const [listener, listenerHome] of listeners) if (listenerHome === home) listener(event)
+}
+
+export const bringBackDraft: WayBack = ({ home, content, details }) => {
+  const { draft, replaced } = new DraftFiles(home).adopt(content, String(details['lab']))
+  announce(home, { type: 'written', draft })
+  return { message: `the draft of ${draft.name} is back in Editor`, ...(replaced && { undo: replaced.id }) }
+}
+
 /** Keeps the editor's drafts for all windows. Those with a secret of a real cluster never reach the disk. */
 export function draftServices(home: string, showsRealCluster: () => boolean): DraftServices {
   const files = new DraftFiles(home)
   const inMemory = new Map<string, KeptDraft>()
-  const listeners = new Set<(event: DraftEvent) => void>()
 
   function write(draft: Draft): DraftEvent {
     const key = draftKey(draft)
@@ -37,10 +51,15 @@ export function draftServices(home: string, showsRealCluster: () => boolean): Dr
     return { type: 'written', draft: inMemory.get(key) ?? draft }
   }
 
+  function remove(source: DraftSource): DraftEvent {
+    files.remove(source)
+    inMemory.delete(draftKey(source))
+    return { type: 'removed', source }
+  }
+
   function change(work: () => DraftEvent): null {
     try {
-      const event = work()
-      for (const listener of listeners) listener(event)
+      announce(home, work())
       return null
     } catch (error) {
       return rethrow(error as Error)
@@ -50,18 +69,18 @@ export function draftServices(home: string, showsRealCluster: () => boolean): Dr
   return {
     calls: {
       'drafts.write': (draft) => change(() => write(checkedDraft(draft))),
-      'drafts.remove': (request) =>
+      'drafts.remove': (source) => change(() => remove(checkedSource(source))),
+      'drafts.discard': (request) =>
         change(() => {
           const source = checkedSource(request)
-          files.remove(source)
-          inMemory.delete(draftKey(source))
-          return { type: 'removed', source }
+          files.discard(source)
+          return remove(source)
         }),
     },
     streams: {
       'drafts.changes': (_, emit) => {
         emit({ type: 'all', drafts: [...files.list(), ...inMemory.values()] })
-        listeners.add(emit)
+        listeners.set(emit, home)
         return () => listeners.delete(emit)
       },
     },

@@ -174,7 +174,7 @@ export class LessonController {
   discard(id: string): Promise<void> {
     return this.#current.exclusive(() => {
       const saved = this.#savedAttempt(id)
-      if (saved) this.#store.remove(saved.folder)
+      if (saved) this.#store.discard(saved)
       return Promise.resolve()
     })
   }
@@ -212,7 +212,7 @@ export class LessonController {
       const replaced = prepared ? this.#current.showHeld(lab, release) : this.#current.showTemporary(lab, release)
       if (!prepared) void attempt.begin(this.#current.ready())
       await replaced
-      this.#store.list()
+      this.#listAndNotify()
     })
   }
 
@@ -234,7 +234,7 @@ export class LessonController {
     return this.#current.exclusive(async () => {
       this.labs?.leave(false)
       await this.#current.closeTemporary()
-      this.#store.list()
+      this.#listAndNotify()
     })
   }
 
@@ -323,7 +323,14 @@ export class LessonController {
   /** Waits for a lesson that is being left, which is listed only once its lab has stopped. */
   async #listSaved(): Promise<ReturnType<SavedAttempts['list']>> {
     await this.#current.exclusive(() => Promise.resolve())
-    return this.#store.list()
+    return this.#listAndNotify()
+  }
+
+  /** Call while no other lab is about to be shown, since the notices appear on the shown one. */
+  #listAndNotify(): ReturnType<SavedAttempts['list']> {
+    const listed = this.#store.list()
+    for (const notice of this.#store.takeNotices()) this.#current.lab.warn(notice)
+    return listed
   }
 
   #savedAttempt(id: string): SavedAttempt | undefined {

@@ -1,5 +1,5 @@
 import { defineStore } from 'pinia'
-import { computed, ref, shallowRef } from 'vue'
+import { computed, ref, shallowRef, watch } from 'vue'
 import type { BranchPoint, BranchRequest, RefusedBranch } from '../../../preload/contract/branch.ts'
 import type { TimelineMark } from '../../../preload/contract/time.ts'
 import { waysBack, type Confirmed } from './confirmation.ts'
@@ -60,6 +60,7 @@ export const useBranches = defineStore('branches', () => {
   const toasts = useToasts()
   const navigation = useNavigation()
   const { value: state } = useLatest('branch.state', () => (lab.state ? null : undefined))
+  watch(state, (latest) => (keptAs.value = latest?.keptAs ?? keptAs.value), { flush: 'sync' })
   const allowed = computed(() => state.value?.allowed === true)
   const branch = computed(() => (allowed.value ? state.value?.branch : undefined))
   const replay = computed(() => state.value?.replay)

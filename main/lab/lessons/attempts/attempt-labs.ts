@@ -51,12 +51,13 @@ export class AttemptLabs implements LessonLabs {
 
   readonly release = async (): Promise<void> => {
     await Promise.all([this.next.drop(), ...this.#sides.map(({ options }) => this.#current.dispose(options.lab))])
+    this.#original.options.store.sweep()
   }
 
   /** Call before the labs stop. */
   leave(isRestart: boolean): void {
-    this.#shown.leave(isRestart)
-    if (isRestart || this.#shown.state.completed) for (const side of this.#sides) side.forget()
+    if (!this.#shown.leave(isRestart)) return
+    for (const side of this.#sides) if (side !== this.#shown) side.retire('other-side')
   }
 
   async replay(from: Lab, moment: Moment, options: BranchOptions): Promise<Lab> {
@@ -118,7 +119,7 @@ export class AttemptLabs implements LessonLabs {
   async #drop(attempt: Attempt | undefined): Promise<void> {
     if (!attempt) return
     await this.#current.dispose(attempt.options.lab)
-    // Removes its folder, unless the shown lab could not be saved and this is all that can be continued.
-    attempt.options.store.list()
+    // Moves it to Recently deleted, unless the shown lab could not be saved and this is all that can be continued.
+    attempt.options.store.sweep()
   }
 }

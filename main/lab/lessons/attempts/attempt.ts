@@ -10,7 +10,7 @@ import { restoreCluster, type Outages } from '../runner/restore.ts'
 import { PlaceHistory, type PlaceMark, type ReturnPoint } from './place-history.ts'
 import type { Place, SessionSnapshot } from './place.ts'
 import type { AttemptRecord, ProgressFile } from '../progress/progress-file.ts'
-import { fingerprintOf, type SavedAttempt, type SavedAttempts } from './saved-attempts.ts'
+import { fingerprintOf, type Retirement, type SavedAttempt, type SavedAttempts } from './saved-attempts.ts'
 import { LessonSession } from './session.ts'
 import { summaryPictures } from './summary-pictures.ts'
 
@@ -46,12 +46,12 @@ export class Attempt {
   readonly #fingerprint: string
   #outages: Outages
   #note: string | undefined
-  #discarded = false
+  #isLeft = false
   #isLessonStored = false
   #isHidden: boolean
   #isPaused = false
   /** The attempt's other labs, one of which Continue would open until this one has been saved. */
-  #superseded: Attempt[] = []
+  readonly #superseded = new Map<Attempt, Retirement>()
 
   constructor(options: AttemptOptions) {
     const { lesson, lab, saved, replayed, onChange } = options
@@ -70,6 +70,12 @@ export class Attempt {
       (replayed ?? saved)?.session,
     )
     lab.onChange(({ phase }) => phase === 'stopping' && this.session.save())
+    if (!options.isAhead) this.#markOpened()
+  }
+
+  #markOpened(): void {
+    const { lesson, lab, store } = this.options
+    if (lab.options.keptIn) store.markOpened(lab.options.keptIn, lesson.id)
   }
 
   get state(): LessonState {
@@ -105,6 +111,7 @@ export class Attempt {
   open(path: string | undefined): void {
     const { lab } = (this.options = { ...this.options, isAhead: false, path })
     this.#isHidden = false
+    this.#markOpened()
     lab.setSpare(false)
     this.session.resetTime()
     if (this.#isPaused) {
@@ -140,20 +147,24 @@ export class Attempt {
     this.session.takeOver(previous.session, keepsPage)
     previous.#isHidden = true
     this.#isHidden = false
-    this.#superseded = [previous, ...previous.#superseded.splice(0)].filter((other) => other !== this)
+    for (const [other, retirement] of previous.#superseded) if (other !== this) this.#superseded.set(other, retirement)
+    previous.#superseded.clear()
+    this.#superseded.set(previous, keepsPage ? 'other-side' : 'went-back')
     this.session.save()
   }
 
-  /** Continue no longer opens this lab, and its folder is removed once it has stopped. */
-  forget(): void {
+  /** Continue no longer opens this lab, and it moves to Recently deleted once it has stopped. */
+  retire(retirement: Retirement): void {
     const { lab, store } = this.options
-    if (lab.options.keptIn) store.forget(lab.options.keptIn)
+    if (lab.options.keptIn) store.retire(lab.options.keptIn, retirement)
   }
 
-  /** Call before the lab stops. A completed or restarted lesson's cluster is then removed. */
-  leave(isRestart: boolean): void {
-    this.#discarded = isRestart || this.session.state.completed
-    if (this.#discarded) this.forget()
+  /** Call before the lab stops. Returns whether it was retired, as a completed or restarted lesson is. */
+  leave(isRestart: boolean): boolean {
+    this.#isLeft = true
+    const retirement = isRestart ? 'restarted' : this.session.state.completed ? 'completed' : undefined
+    if (retirement) this.retire(retirement)
+    return retirement !== undefined
   }
 
   async #restore(labReady: Promise<unknown>): Promise<void> {
@@ -176,7 +187,7 @@ export class Attempt {
     const { page, pageIndex, pageCount, completed } = this.session.state
     if (this.#isHidden) return
     try {
-      if (!lab.options.keptIn || this.#discarded) return
+      if (!lab.options.keptIn) return
       if (!this.#isLessonStored) storeLesson(lab.options.keptIn, this.#fingerprint, lesson)
       this.#isLessonStored = true
       store.write(lab.options.keptIn, {
@@ -190,7 +201,11 @@ export class Attempt {
         outages: this.#outages,
         session,
       })
-      for (const other of this.#superseded.splice(0)) other.forget()
+      if (this.#isLeft || this.#superseded.size === 0) return
+      // It was retired while the other side of its branch was shown.
+      store.reinstate(lab.options.keptIn)
+      for (const [other, retirement] of this.#superseded) other.retire(retirement)
+      this.#superseded.clear()
     } finally {
       progress.record(lesson, record, path)
     }

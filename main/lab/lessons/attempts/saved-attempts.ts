@@ -1,22 +1,39 @@
 import { createHash, randomUUID } from 'node:crypto'
-import { existsSync, readdirSync, statSync } from 'node:fs'
-import { join } from 'node:path'
+import { existsSync, mkdirSync, readdirSync, statSync } from 'node:fs'
+import { basename, join } from 'node:path'
 import * as v from 'valibot'
 import { savedLessonsMax } from '../../../../preload/contract/study.ts'
+import type { TrashEntry } from '../../../../preload/contract/trash.ts'
 import { recordingFolder } from '../../../cluster-thread/storage-layout.ts'
 import { removePathSync } from '../../../kernel/busy-files.node.ts'
 import { readTextFile } from '../../host/read-text-file.ts'
+import { movePathSync, privateFolders } from '../../store/folders.ts'
 import { writePrivate } from '../../store/lab-file.ts'
-import { lockHolder } from '../../store/lock.ts'
+import { lockHolder, lockLab } from '../../store/lock.ts'
+import { Trash } from '../../store/trash.ts'
 import type { Lesson } from '../format/lesson.ts'
 import { outagesSchema } from '../runner/restore.ts'
 import { attemptsFolder } from './saved-folders.ts'
 
 const version = 1
 const fileName = 'attempt.json'
+/** Says why Continue no longer opens this attempt. Once its lab has stopped, it moves to Recently deleted. */
+const retiredFile = 'retired'
+/** Names the lesson from the start, while `attempt.json` appears only after its setup. */
+const openedFile = 'lesson-id'
 export const bytesMaxDefault = 2 ** 30
 /** An attempt with less time than this and no step passed was only a look at the lesson. */
 const briefSeconds = 60
+
+/** What follows the lesson and its page in the title of an entry. */
+const retirements = {
+  restarted: ', before its restart',
+  'went-back': ', before you went back',
+  'other-side': ', on the other side of its branch',
+  completed: ', completed',
+  deleted: '',
+} as const
+export type Retirement = keyof typeof retirements
 
 const count = v.pipe(v.number(), v.integer(), v.minValue(0))
 const score = v.optional(v.object({ lost: count, requests: count }))
@@ -66,7 +83,7 @@ const schema = v.object({
   path: v.optional(v.string()),
   fingerprint: v.string(),
   savedAt: count,
-  /** Nothing is left to continue, so the folder is removed once its lab has stopped. */
+  /** Nothing is left to continue, so the folder moves to Recently deleted once its lab has stopped. */
   finished: v.boolean(),
   outages: outagesSchema,
   session,
@@ -87,14 +104,19 @@ export function fingerprintOf({ spec, assets, intro, steps, finish }: Lesson): s
   return hash.digest('hex')
 }
 
-/** The labs of unfinished lessons, one folder each. A folder whose lab is running, in any process, is left alone. */
+/**
+ * The labs of unfinished lessons, one folder each. A folder whose lab is running, in any process, is left alone. Every
+ * attempt that leaves goes to Recently deleted.
+ */
 export class SavedAttempts {
   readonly #root: string
+  readonly #trash: Trash
   readonly #bytesMax: number
-  readonly #dropped: string[] = []
+  readonly #notices: string[] = []
 
   constructor(home: string, bytesMax: number = bytesMaxDefault) {
     this.#root = attemptsFolder(home)
+    this.#trash = new Trash(home)
     this.#bytesMax = bytesMax
   }
 
@@ -106,64 +128,131 @@ export class SavedAttempts {
     writePrivate(join(folder, fileName), `${JSON.stringify({ version, ...attempt })}\n`, true)
   }
 
-  /** What can be continued, latest first. Removes the rest, and what is past the limits. */
+  /** What can be continued, latest first. Moves what is past the limits to Recently deleted, with a notice. */
   list(): { readonly attempts: readonly SavedAttempt[]; readonly warnings: readonly string[] } {
     const warnings: string[] = []
-    const found = this.#idleFolders(warnings)
+    const found = this.sweep(warnings)
+    const pushedOut = this.#pastLimits(found)
+    for (const attempt of found) {
+      const reason = pushedOut.get(attempt)
+      try {
+        if (!reason) removePathSync(join(attempt.folder, recordingFolder))
+        else if (this.discard(attempt))
+          this.#notices.push(`Your attempt at "${attempt.title}" was moved to Recently deleted, because ${reason}.`)
+      } catch (error) {
+        warnings.push((error as Error).message)
+      }
+    }
+    return { attempts: found.filter((attempt) => !pushedOut.has(attempt)), warnings }
+  }
+
+  /** Moves retired and finished attempts to Recently deleted. Returns the others that are not running, latest first. */
+  sweep(warnings: string[] = []): SavedAttempt[] {
+    return this.#folders(warnings)
+      .filter((folder) => !this.#isRunning(folder))
       .flatMap((folder) => {
         try {
-          const attempt = read(folder)
-          if (attempt && !attempt.finished) return [attempt]
-          this.remove(folder)
+          const attempt = readAttempt(folder)
+          const retirement = retirementOf(folder) ?? (attempt?.finished ? 'completed' : undefined)
+          if (attempt && !retirement) return [attempt]
+          if (attempt) this.discard(attempt, retirement)
+          else this.remove(folder)
         } catch (error) {
           warnings.push((error as Error).message)
         }
         return []
       })
       .sort((a, b) => b.savedAt - a.savedAt)
-    const kept = new Map<string, SavedAttempt>()
-    let bytes = 0
-    // Browsing through lessons must not push real work out.
-    const [latest, ...older] = found.filter(({ id }, index) => found.findIndex((other) => other.id === id) === index)
-    for (const attempt of latest ? [latest, ...older.sort((a, b) => Number(isBrief(a)) - Number(isBrief(b)))] : []) {
-      if (kept.size === savedLessonsMax) break
-      const size = sizeOf(attempt.folder)
-      if (bytes + size > this.#bytesMax) {
-        const limit = `${this.#bytesMax / 2 ** 20} MiB`
-        this.#dropped.push(
-          `The cluster of "${attempt.title}" was not kept: unfinished lessons may use ${limit} in all.`,
-        )
-        continue
-      }
-      bytes += size
-      kept.set(attempt.folder, attempt)
-    }
-    for (const { folder } of found) {
-      try {
-        if (kept.has(folder)) removePathSync(join(folder, recordingFolder))
-        else this.remove(folder)
-      } catch (error) {
-        warnings.push((error as Error).message)
-      }
-    }
-    return { attempts: found.filter(({ folder }) => kept.has(folder)), warnings: [...warnings, ...this.#dropped] }
   }
 
-  /** The folder is removed by the first `list` after its lab has stopped. */
-  forget(folder: string): void {
-    removePathSync(join(folder, fileName))
+  /** Returns what the user has not been told yet about attempts that made room. */
+  takeNotices(): string[] {
+    return this.#notices.splice(0)
   }
 
+  markOpened(folder: string, id: string): void {
+    try {
+      mkdirSync(folder, privateFolders)
+      writePrivate(join(folder, openedFile), id)
+    } catch {
+      // The lesson's first save reports a folder that cannot be written.
+    }
+  }
+
+  /** The folders of a lesson's labs that are open, in any process. */
+  openFolders(id: string): string[] {
+    return this.#folders([]).filter((folder) => {
+      const path = join(folder, openedFile)
+      return this.#isRunning(folder) && existsSync(path) && readTextFile(path) === id
+    })
+  }
+
+  /** Continue no longer opens this attempt. The first `sweep` after its lab has stopped moves it to Recently deleted. */
+  retire(folder: string, retirement: Retirement): void {
+    if (existsSync(join(folder, fileName))) writePrivate(join(folder, retiredFile), retirement, true)
+  }
+
+  /** Undoes `retire`, for a lab that still runs. */
+  reinstate(folder: string): void {
+    removePathSync(join(folder, retiredFile))
+  }
+
+  /** Moves a stopped attempt to Recently deleted. Undefined if another process was faster. */
+  discard({ folder, title, label }: SavedAttempt, retirement: Retirement = 'deleted'): TrashEntry | undefined {
+    if (this.#isRunning(folder)) return undefined
+    const release = lockLab(this.#root, basename(folder))
+    try {
+      if (!existsSync(folder)) return undefined
+      removePathSync(join(folder, recordingFolder))
+      return this.#trash.put(folder, { kind: 'lesson', title: `Lesson "${title}" at ${label}${retirements[retirement]}` })
+    } finally {
+      release()
+    }
+  }
+
+  /** Moves in an attempt from Recently deleted, as the latest. Returns the entry of the attempt that it replaces. */
+  adopt({ folder, ...attempt }: SavedAttempt): TrashEntry | undefined {
+    // Oldest first, so that the one that Continue would have opened is the newest entry.
+    const present = this.sweep().filter(({ id }) => id === attempt.id)
+    const replaced = present.reverse().map((each) => this.discard(each))
+    this.reinstate(folder)
+    this.write(folder, { ...attempt, savedAt: Date.now(), finished: false })
+    mkdirSync(this.#root, privateFolders)
+    movePathSync(folder, this.newFolder())
+    return replaced.at(-1)
+  }
+
+  /** Deletes a folder that never held an attempt. */
   remove(folder: string): void {
-    // First the file, so that a crash cannot leave half a lab to continue.
-    this.forget(folder)
     removePathSync(folder)
   }
 
-  #idleFolders(warnings: string[]): string[] {
+  /** Gives the reason for each attempt that has to make room. The latest stays whatever its size. */
+  #pastLimits(found: readonly SavedAttempt[]): Map<SavedAttempt, string> {
+    const reasons = new Map<SavedAttempt, string>()
+    for (const attempt of found)
+      if (found.find(({ id }) => id === attempt.id) !== attempt) reasons.set(attempt, 'you have a later attempt at it')
+    const [latest, ...older] = found.filter((attempt) => !reasons.has(attempt))
+    let [count, bytes] = [1, latest ? sizeOf(latest.folder) : 0]
+    // Browsing through lessons must not push real work out.
+    for (const attempt of older.sort((a, b) => Number(isBrief(a)) - Number(isBrief(b)))) {
+      const size = sizeOf(attempt.folder)
+      if (count === savedLessonsMax) reasons.set(attempt, `Orrery keeps up to ${savedLessonsMax} unfinished lessons`)
+      else if (bytes + size > this.#bytesMax)
+        reasons.set(attempt, `unfinished lessons may use ${this.#bytesMax / 2 ** 20} MiB in all`)
+      else [count, bytes] = [count + 1, bytes + size]
+    }
+    return reasons
+  }
+
+  #isRunning(folder: string): boolean {
+    return lockHolder(this.#root, basename(folder)) !== undefined
+  }
+
+  #folders(warnings: string[]): string[] {
     try {
       return (existsSync(this.#root) ? readdirSync(this.#root) : [])
-        .filter((name) => /^attempt-\w+$/.test(name) && lockHolder(this.#root, name) === undefined)
+        .filter((name) => /^attempt-\w+$/.test(name))
         .map((name) => join(this.#root, name))
     } catch (error) {
       warnings.push(`Unfinished lessons cannot be listed: ${(error as Error).message}`)
@@ -172,8 +261,15 @@ export class SavedAttempts {
   }
 }
 
-/** Undefined if the lesson never became ready, or was forgotten. */
-function read(folder: string): SavedAttempt | undefined {
+function retirementOf(folder: string): Retirement | undefined {
+  const path = join(folder, retiredFile)
+  if (!existsSync(path)) return undefined
+  const text = readTextFile(path)
+  return Object.hasOwn(retirements, text) ? (text as Retirement) : 'deleted'
+}
+
+/** Undefined if the lesson never became ready. */
+export function readAttempt(folder: string): SavedAttempt | undefined {
   const path = join(folder, fileName)
   if (!existsSync(path)) return undefined
   let json: { version?: unknown } | null = null

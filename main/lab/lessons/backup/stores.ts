@@ -1,13 +1,18 @@
 import { join, sep } from 'node:path'
 import { canonicalJson } from '../../../api/machinery/hash.ts'
+import type { WayBack } from '../../lifecycle/way-back.ts'
+import { writePrivate } from '../../store/lab-file.ts'
+import { Trash } from '../../store/trash.ts'
 import { CardProgressFile, emptyCardProgress } from '../cards/progress-file.ts'
 import { ExamStore } from '../exam/store.ts'
 import { emptyProgress, ProgressFile } from '../progress/progress-file.ts'
-import { builtInPathId, type Backup } from './format.ts'
+import { backupText, builtInPathId, readBackup, type Backup } from './format.ts'
 import { mergeCards, mergeLesson, mergeLessons } from './merge.ts'
 
 /** Stands for the home folder, so that an exercise keeps its progress on another computer. */
 const homePrefix = 'home:'
+/** In an entry of Recently deleted. */
+const keptFile = 'reset.orrery-progress'
 
 /** The stores that hold a learner's progress, as one. */
 export class ProgressStores {
@@ -67,11 +72,21 @@ export class ProgressStores {
     }
   }
 
+  /** Keeps a progress file in Recently deleted. */
   async reset(): Promise<void> {
+    const text = backupText(this.collect().backup)
+    const label = { kind: 'progress', title: 'Your progress before its reset' }
+    await new Trash(this.#root).build(label, (folder) => writePrivate(join(folder, keptFile), text))
     await this.#exams.removeResults()
     this.#lessons.reset()
     this.#cards.reset()
   }
+}
+
+/** Adds the progress to what the learner has earned since its reset. */
+export const bringBackProgress: WayBack = ({ home, content }) => {
+  new ProgressStores(home).restore(readBackup(join(content, keptFile)))
+  return { message: 'your progress is back' }
 }
 
 function renamed(lessons: Backup['lessons'], prefix: string, rename: (rest: string) => string): Backup['lessons'] {

@@ -9,6 +9,7 @@ import type { ExamPlan } from './plan.ts'
 import { scoreExam } from './score.ts'
 import type { ExamStore } from './store.ts'
 import { TaskLab } from './task-lab.ts'
+import { keepTaskWork } from './task-work.ts'
 
 /** A crash gives back at most this much time. */
 const saveEveryMs = 5_000
@@ -128,8 +129,9 @@ export class ExamAttempt {
 
   async resetTask(): Promise<void> {
     this.#checkNotEnded()
-    this.#task.reset().catch(() => {})
-    await this.#visit(this.#task)
+    const task = this.#task
+    const place = { home: this.#host.current.own.options.home, id: this.id, number: this.#state.taskNumber }
+    await Promise.all([task.reset(() => keepTaskWork(place, this.#plan, task.state)), this.#visit(task)])
   }
 
   /** Starts the task's cluster again from what it has stored. */

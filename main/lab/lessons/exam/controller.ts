@@ -87,8 +87,8 @@ export class ExamController {
     await attempt.start()
   }
 
-  discard(id: string): Promise<void> {
-    return this.#store.discard(id)
+  discard(id: string): void {
+    this.#store.discard(id)
   }
 
   async close(): Promise<void> {

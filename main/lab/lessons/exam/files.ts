@@ -79,7 +79,7 @@ export const planSchema = v.object({
   ),
 })
 
-const taskState = v.object({
+export const taskStateSchema = v.object({
   opened: v.boolean(),
   flagged: v.boolean(),
   submitted: v.boolean(),
@@ -104,7 +104,7 @@ export const stateSchema = v.object({
   notes,
   /** Only the grading is left. */
   ended: v.boolean(),
-  tasks: v.array(taskState),
+  tasks: v.array(taskStateSchema),
 })
 
 const score = { title: v.string(), percent }
@@ -140,7 +140,7 @@ export const resultSchema = v.object({
   ),
 })
 
-export type TaskState = v.InferOutput<typeof taskState>
+export type TaskState = v.InferOutput<typeof taskStateSchema>
 export type AttemptState = v.InferOutput<typeof stateSchema>
 export type StoredResult = v.InferOutput<typeof resultSchema>
 

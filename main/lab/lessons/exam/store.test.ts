@@ -39,14 +39,14 @@ test('a result is weighted by task, and its summary has no texts', () => {
 
 test("a finished exam's labs are removed, and it can be neither resumed nor discarded", async () => {
   const { store, finished, unfinished, paths } = setUp()
-  await expect(store.discard(finished)).rejects.toThrow('there is no unfinished exam')
+  expect(() => store.discard(finished)).toThrow('there is no unfinished exam')
   await store.removeLeftovers()
   expect([store.folderOf(finished), paths.result, paths.state].map(existsSync)).toEqual([false, true, true])
   const release = store.lock(unfinished)
   expect(store.list().unfinished).toEqual([])
-  await expect(store.discard(unfinished)).rejects.toThrow('this exam is open')
+  expect(() => store.discard(unfinished)).toThrow('this exam is open')
   release()
-  await store.discard(unfinished)
+  store.discard(unfinished)
   expect(existsSync(store.folderOf(unfinished))).toBe(false)
 })
 

@@ -5,6 +5,7 @@ import type { ExamCalls, ExamSummary, UnfinishedExam } from '../../../../preload
 import { removePath, renamePathSync } from '../../../kernel/busy-files.node.ts'
 import { privateFolders } from '../../store/folders.ts'
 import { lockHolder, lockLab } from '../../store/lock.ts'
+import { Trash } from '../../store/trash.ts'
 import { LabUsageError } from '../../errors/usage-error.ts'
 import { examsFolder } from '../attempts/saved-folders.ts'
 import { examIdPattern, planSchema, readExamFile, resultSchema, stateSchema, writeExamFile } from './files.ts'
@@ -27,9 +28,11 @@ export const newTaskState = (): TaskState => ({
 /** `exams/ID/` holds an unfinished exam and its labs, and `exams/ID.json` a result, which is written once. */
 export class ExamStore {
   readonly #folder: string
+  readonly #trash: Trash
 
   constructor(home: string) {
     this.#folder = examsFolder(home)
+    this.#trash = new Trash(home)
   }
 
   /** Never throws. Leaves out unfinished exams that are open, here or in another process. */
@@ -134,19 +137,18 @@ export class ExamStore {
     }
   }
 
-  async discard(id: string): Promise<void> {
+  /** Moves an unfinished exam to Recently deleted, even one that cannot be read. */
+  discard(id: string): void {
     const release = this.lock(id)
-    const removed = `${this.folderOf(id)}.removed`
     try {
-      // A crash must not leave half an exam.
-      renamePathSync(this.folderOf(id), removed)
+      const title = this.#titleOf(id)
+      this.#trash.put(this.folderOf(id), { kind: 'exam', title: `Unfinished exam "${title}"`, details: { id } })
     } finally {
       release()
     }
-    await removePath(removed)
   }
 
-  /** Removes the labs of finished and discarded exams. What is busy is tried again next time. */
+  /** Removes the labs of finished exams, and what earlier releases discarded. What is busy is tried again next time. */
   async removeLeftovers(): Promise<void> {
     for (const name of this.#names()) {
       const isFinished = examIdPattern.test(name) && existsSync(join(this.#folder, `${name}.json`))
@@ -162,6 +164,14 @@ export class ExamStore {
   /** Newest first. */
   #names(): string[] {
     return existsSync(this.#folder) ? readdirSync(this.#folder).sort().reverse() : []
+  }
+
+  #titleOf(id: string): string {
+    try {
+      return this.read(id).plan.title
+    } catch {
+      return id
+    }
   }
 
   #unfinished(id: string): UnfinishedExam {

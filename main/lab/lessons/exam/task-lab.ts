@@ -129,12 +129,13 @@ export class TaskLab {
     return this.#run(() => (this.state.worked ? this.lab.stop() : this.#host.dispose(this.lab)))
   }
 
-  /** Discards the work. */
-  reset(): Promise<void> {
+  /** Discards the work, once `keep` has stored it from the stopped lab. */
+  reset(keep: () => Promise<unknown>): Promise<void> {
     this.#loading = undefined
     this.interrupt()
     return this.#run(async () => {
       await this.#host.dispose(this.lab)
+      await keep()
       const { opened, flagged, spentMs } = this.state
       Object.assign(this.state, newTaskState(), { opened, flagged, spentMs, grade: undefined, outages: undefined })
       this.#host.save()
