@@ -5,6 +5,8 @@ import type { Draft, DraftEvent, KeptDraft } from '../../../preload/contract/dra
 import { scratchFolder } from '../lessons/testing/fixtures.ts'
 import { defaultSpec } from '../specs/default-spec.ts'
 import { LabStore } from '../store/lab-store.ts'
+import { Trash } from '../store/trash.ts'
+import { bringBack } from '../trash-kinds.ts'
 import { draftServices } from './services.ts'
 
 function open(home: string, showsRealCluster = (): boolean => false) {
@@ -15,7 +17,7 @@ function open(home: string, showsRealCluster = (): boolean => false) {
     listen((event) => event.type === 'all' && (drafts = event.drafts))()
     return drafts
   }
-  return { write: calls['drafts.write'], remove: calls['drafts.remove'], listen, list }
+  return { write: calls['drafts.write'], remove: calls['drafts.remove'], discard: calls['drafts.discard'], listen, list }
 }
 const filesIn = (home: string): string[] =>
   readdirSync(home, { recursive: true, encoding: 'utf8' })
@@ -45,6 +47,20 @@ test('every window hears of a change', async () => {
   await write(draftOf({}))
   await remove(draftOf({}))
   expect(events).toEqual(['all', 'written', 'removed'])
+})
+
+test('a discarded draft comes back, and so does the draft that it replaces', async () => {
+  const home = scratchFolder()
+  const { write, discard, list, listen } = open(home)
+  await write(draftOf({ text: 'first' }))
+  await discard(draftOf({}))
+  expect(list()).toEqual([])
+  await write(draftOf({ text: 'second' }))
+  const texts: string[] = []
+  listen((event) => event.type === 'written' && texts.push(event.draft.text))
+  const { undo } = await bringBack(home, new Trash(home).list().entries[0]!.id)
+  await bringBack(home, undo!)
+  expect([texts, list()]).toEqual([['first', 'second'], [draftOf({ text: 'second' })]])
 })
 
 test.each([

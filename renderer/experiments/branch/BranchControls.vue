@@ -15,8 +15,12 @@ const description = computed(() => {
   const { branch, inLesson } = branches
   if (!branch) return ''
   const fate = inLesson
-    ? 'The checks follow the side that you see, and only that side is kept when you leave.'
-    : `It is discarded when Orrery quits${branch.ofReplay || !hostHas('savedLabs') ? '' : ', unless you keep it'}.`
+    ? 'The checks follow the side that you see. When you leave, the other side moves to Recently deleted.'
+    : branch.ofReplay
+      ? 'It ends with the replay.'
+      : hostHas('savedLabs') && !branch.originalIsEphemeral
+        ? 'When Orrery quits, it is saved as a lab.'
+        : 'When Orrery quits, it moves to Recently deleted.'
   const origin = branch.ofReplay ? ' from the replay' : ''
   return `The branch split${origin} at ${clockText(branch.splitAt)}${branch.label && `, ${branch.label}`}. ${fate}`
 })

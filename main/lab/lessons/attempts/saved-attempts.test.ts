@@ -1,13 +1,16 @@
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
 import { lockLab } from '../../store/lock.ts'
+import { Trash } from '../../store/trash.ts'
+import { bringBack } from '../../trash-kinds.ts'
 import { noOutages } from './outages.ts'
 import { fingerprintOf, SavedAttempts } from './saved-attempts.ts'
 import { lessonWith, scratchFolder } from '../testing/fixtures.ts'
 
 function open(bytesMax?: number) {
-  const store = new SavedAttempts(scratchFolder(), bytesMax)
+  const home = scratchFolder()
+  const store = new SavedAttempts(home, bytesMax)
   let savedAt = 0
   const save = (id: string, { seconds = 600, bytes = 0, finished = false } = {}): string => {
     const folder = store.newFolder()
@@ -19,34 +22,60 @@ function open(bytesMax?: number) {
     return folder
   }
   const ids = (): string => store.list().attempts.reduce((text, { id }) => text + id, '')
-  return { store, save, ids }
+  const deleted = () => new Trash(home).list().entries
+  return { home, store, save, ids, deleted }
 }
 
-test('five lessons are kept, and those that were only looked at go first', () => {
-  const { save, ids } = open()
-  const oldest = save('a')
-  for (const id of 'bcd') save(id)
+test('five lessons are kept, those that were only looked at go first, and each can come back', async () => {
+  const { home, store, save, ids, deleted } = open()
+  for (const id of 'abcd') save(id)
   for (const id of 'xyz') save(id, { seconds: 5 })
   expect(ids()).toBe('zdcba')
+  store.takeNotices()
   for (const id of 'ef') save(id)
-  expect([ids(), existsSync(oldest)]).toEqual(['fedcb', false])
+  expect([ids(), deleted().length]).toEqual(['fedcb', 4])
+  expect(store.takeNotices()).toContain(
+    'Your attempt at "a" was moved to Recently deleted, because Orrery keeps up to 5 unfinished lessons.',
+  )
+  await bringBack(home, deleted().find(({ title }) => title === 'Lesson "a" at Step 1 of 1')!.id)
+  expect(ids()).toBe('afedc')
 })
 
-test('a lesson past the disk limit is removed, with a warning', () => {
-  const { store, save, ids } = open(2 ** 20)
-  const [, large] = [save('a'), save('b', { bytes: 600_000 }), save('c', { bytes: 600_000 })]
-  expect([ids(), existsSync(large)]).toEqual(['ca', false])
-  expect(store.list().warnings).toEqual(['The cluster of "b" was not kept: unfinished lessons may use 1 MiB in all.'])
+test('a lesson past the disk limit makes room with a notice, but never the latest', async () => {
+  const { home, store, save, ids, deleted } = open(2 ** 20)
+  save('a')
+  save('b', { bytes: 2_000_000 })
+  save('c', { bytes: 600_000 })
+  expect([ids(), store.takeNotices(), store.takeNotices()]).toEqual([
+    'ca',
+    ['Your attempt at "b" was moved to Recently deleted, because unfinished lessons may use 1 MiB in all.'],
+    [],
+  ])
+  await bringBack(home, deleted()[0]!.id)
+  expect(readFileSync(join(store.list().attempts[0]!.folder, 'disk')).length).toBe(2_000_000)
 })
 
-test('finished, forgotten and superseded attempts are removed, but never a running one', () => {
-  const { store, save, ids } = open()
+test('finished, retired and superseded attempts move to Recently deleted, but never a running one', () => {
+  const { store, save, ids, deleted } = open()
   const folders = [save('a', { finished: true }), save('b'), save('c'), save('c'), save('d', { finished: true })]
-  store.forget(folders[1]!)
+  store.retire(folders[1]!, 'restarted')
   const release = lockLab(dirname(folders[4]!), basename(folders[4]!))
   expect(ids()).toBe('c')
   release()
   expect(folders.map((folder) => existsSync(folder))).toEqual([false, false, false, true, true])
+  expect(deleted().map(({ title }) => title).sort()).toEqual([
+    'Lesson "a" at Step 1 of 1, completed',
+    'Lesson "b" at Step 1 of 1, before its restart',
+    'Lesson "c" at Step 1 of 1',
+  ])
+})
+
+test('an attempt that Recently deleted cannot take stays where it is', () => {
+  const { home, store, save } = open()
+  const folder = save('a')
+  writeFileSync(join(home, 'trash'), '')
+  store.retire(folder, 'restarted')
+  expect([store.list().warnings.length, existsSync(join(folder, 'disk'))]).toEqual([1, true])
 })
 
 test.each([

@@ -15,7 +15,7 @@ export const bringBackLesson: WayBack = async ({ home, content, current }) => {
     throw new LabUsageError(`lesson "${title}" is open in Orrery; leave it first, or bring the attempt back there`)
   const replaced = store.adopt(attempt)
   return {
-    message: `lesson "${title}" is back at ${label}${wasShown ? '' : ', and you can continue it from Learn'}`,
+    message: `lesson "${title}" is back at ${label}${wasShown ? '' : ', under Practise › Unfinished lessons'}`,
     ...(replaced && { undo: replaced.id }),
     ...(wasShown && { reopens: { lesson: id } }),
   }

@@ -11,7 +11,7 @@ export const bringBackExam: WayBack = ({ home, content, details }) => {
   if (existsSync(folder) || existsSync(`${folder}.json`)) throw new LabUsageError('this exam already exists')
   mkdirSync(dirname(folder), privateFolders)
   movePathSync(content, folder)
-  return { message: 'the exam is back, and you can continue it from Learn' }
+  return { message: 'the exam is back, and you can continue it from Exam' }
 }
 
 /** Gives a task the work from before its reset. The exam's clock does not go back. */
