@@ -192,7 +192,9 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
       ])
       await remotes.close()
       await Promise.all([terminals, ...otherTerminals.values()].map((each) => each.closeAll()))
-      await branches.keepAtQuit().catch((error: Error) => current.own.warn(`the branch was not saved: ${error.message}`))
+      await branches
+        .keepAtQuit()
+        .catch((error: Error) => current.own.warn(`the branch was not saved: ${error.message}`))
       await current.close()
     },
   }

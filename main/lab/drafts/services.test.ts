@@ -17,7 +17,13 @@ function open(home: string, showsRealCluster = (): boolean => false) {
     listen((event) => event.type === 'all' && (drafts = event.drafts))()
     return drafts
   }
-  return { write: calls['drafts.write'], remove: calls['drafts.remove'], discard: calls['drafts.discard'], listen, list }
+  return {
+    write: calls['drafts.write'],
+    remove: calls['drafts.remove'],
+    discard: calls['drafts.discard'],
+    listen,
+    list,
+  }
 }
 const filesIn = (home: string): string[] =>
   readdirSync(home, { recursive: true, encoding: 'utf8' })

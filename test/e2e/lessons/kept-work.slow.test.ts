@@ -106,7 +106,7 @@ test('going back is undone, and a quit keeps both sides of a lesson', async () =
 })
 
 test("a task's reset and an exam's deletion are undone", async () => {
-  const id = new ExamStore(home).create(fixturePlan())
+  const id = new ExamStore(home).create(fixturePlan([{}]))
   await bridge.call('exam.resume', { id })
   await examPhase(bridge)
   await run('echo answer > /root/note')

@@ -63,7 +63,11 @@ test('finished, retired and superseded attempts move to Recently deleted, but ne
   expect(ids()).toBe('c')
   release()
   expect(folders.map((folder) => existsSync(folder))).toEqual([false, false, false, true, true])
-  expect(deleted().map(({ title }) => title).sort()).toEqual([
+  expect(
+    deleted()
+      .map(({ title }) => title)
+      .sort(),
+  ).toEqual([
     'Lesson "a" at Step 1 of 1, completed',
     'Lesson "b" at Step 1 of 1, before its restart',
     'Lesson "c" at Step 1 of 1',

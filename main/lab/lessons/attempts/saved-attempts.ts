@@ -204,7 +204,10 @@ export class SavedAttempts {
     try {
       if (!existsSync(folder)) return undefined
       removePathSync(join(folder, recordingFolder))
-      return this.#trash.put(folder, { kind: 'lesson', title: `Lesson "${title}" at ${label}${retirements[retirement]}` })
+      return this.#trash.put(folder, {
+        kind: 'lesson',
+        title: `Lesson "${title}" at ${label}${retirements[retirement]}`,
+      })
     } finally {
       release()
     }

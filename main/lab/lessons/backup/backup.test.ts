@@ -4,6 +4,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import fc from 'fast-check'
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest'
+import { Trash } from '../../store/trash.ts'
+import { bringBack } from '../../trash-kinds.ts'
 import { readFiles } from '../../files/read.ts'
 import { ProgressFile } from '../progress/progress-file.ts'
 import { backupText, readBackup, type Backup } from './format.ts'
@@ -172,12 +174,15 @@ test('a restore that fails part-way says so, and a repeat completes it', () => {
   expect(stores.collect()).toEqual(newHome(sample).stores.collect())
 })
 
-test('a reset deletes all that a file holds, and keeps the courses', async () => {
-  const { stores, lessons } = newHome(sample)
+test('a reset deletes all that a file holds, keeps the courses, and can be undone', async () => {
+  const { home, stores, lessons } = newHome(sample)
   lessons.addCourse(folder, 'Course')
+  const before = stores.collect()
   await stores.reset()
   expect(stores.collect()).toEqual({ backup: empty, warnings: [] })
   expect(lessons.read().courses).toHaveLength(1)
+  await bringBack(home, new Trash(home).list().entries[0]!.id)
+  expect(stores.collect()).toEqual(before)
 })
 
 test('a kill in any write of a restore loses nothing, and restoring again completes it', () => {
