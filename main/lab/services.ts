@@ -37,6 +37,7 @@ import type { FixServices } from './problems/fix-services.ts'
 import { visibleFiles } from './problems/visible-files.ts'
 import type { RehearsalServices } from './rehearsal/services.ts'
 import type { SimulationServices } from './remote/services.ts'
+import { reopenAfter } from './reopening.ts'
 import type { SettingsFile } from './store/settings-file.ts'
 import type { Terminals } from './terminals/terminals.ts'
 import { trashCalls } from './trash-calls.ts'
@@ -94,6 +95,7 @@ export function labServices(
   const downloads = downloadServices(current)
   const picture = pictureServices(current)
   const debug = debuggerServices(thread, () => Boolean(current.lab.options.exam))
+  const trash = trashCalls(current)
   const branch = branchServices(branches)
   const labs = protectingBranch(labCalls(current, settings), current, branches)
   const examResults = async (): Promise<readonly ExamEvidence[]> => {
@@ -172,7 +174,8 @@ export function labServices(
       'terminal.close': ({ id }) => (terminals().close(id), null),
       ...addonCalls(() => current.lab),
       ...checkpointCalls(current, shell.chooseSavePath),
-      ...trashCalls(current),
+      ...trash,
+      'trash.bringBack': async (request) => reopenAfter(await trash['trash.bringBack'](request), all.calls),
       'forward.start': (target) => (forwards().start(thread(), target), null),
       'forward.stop': ({ id }) => (forwards().stop(id), null),
       ...workspaceCalls(() => current.lab.workspace),

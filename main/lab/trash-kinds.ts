@@ -12,6 +12,12 @@ const waysBack: Readonly<Record<string, () => Promise<WayBack>>> = {
   'lab-state': async () => (await ofLabs()).bringBackState,
   checkpoint: async () => (await ofLabs()).bringBackCheckpoint,
   'shop-files': async () => (await ofLabs()).bringBackShop,
+  branch: async () => (await import('./branches/kept-branch.ts')).bringBackBranch,
+  draft: async () => (await import('./drafts/services.ts')).bringBackDraft,
+  exam: async () => (await import('./lessons/exam/ways-back.ts')).bringBackExam,
+  'exam-task': async () => (await import('./lessons/exam/ways-back.ts')).bringBackExamTask,
+  lesson: async () => (await import('./lessons/attempts/way-back.ts')).bringBackLesson,
+  progress: async () => (await import('./lessons/backup/stores.ts')).bringBackProgress,
 }
 
 /** Brings an entry back, for the window and for `orrery lab`. */

@@ -105,6 +105,11 @@ async function discard(): Promise<void> {
     wayBack: unstored.get(key) ? waysBack.none : waysBack.trash,
   })
   if (!confirmed) return
+  try {
+    if (!unstored.has(key)) await confirmed.call('drafts.discard', props.source)
+  } catch (error) {
+    return toasts.failure('The draft was not discarded', error)
+  }
   setDraft(props.source)
   errors.value = []
   edit()
