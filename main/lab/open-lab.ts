@@ -47,6 +47,8 @@ export interface OpenLab {
   startWhenShown(linkTried?: Promise<void>): void
   /** Follows the user's lab across switches, but not into lessons. */
   onChange(listener: (state: LabState) => void): () => void
+  /** Saves the branch as `close` does, and leaves it running: for a page, which can end without time to close. */
+  keepBranch(): Promise<void>
   close(): Promise<void>
 }
 
@@ -135,6 +137,8 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
     }
     return null
   }
+  const keepBranch = (): Promise<void> =>
+    branches.keepAtQuit().catch((error: Error) => current.own.warn(`The branch was not saved: ${error.message}`))
   return {
     get lab() {
       return current.own
@@ -178,6 +182,7 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
       void (linkTried ?? welcome()).then(startIfShown)
     },
     onChange: (listener) => current.onOwnChange(listener),
+    keepBranch,
     async close() {
       stopRecording()
       closeControl()
@@ -192,9 +197,7 @@ export function openLab(options: LabOptions, shell: ShellFacts, remoteOptions: R
       ])
       await remotes.close()
       await Promise.all([terminals, ...otherTerminals.values()].map((each) => each.closeAll()))
-      await branches
-        .keepAtQuit()
-        .catch((error: Error) => current.own.warn(`the branch was not saved: ${error.message}`))
+      await keepBranch()
       await current.close()
     },
   }

@@ -24,6 +24,8 @@ export async function start(entryUrl: string): Promise<(message: ToLabWorker) =>
   ])
   onFirstProgress(() => post({ type: 'has-progress' }))
   let lab: SiteLab
+  // The page may end at any moment, so the files that are there go first.
+  const save = (): Promise<unknown> => Promise.all([home.save(), lab.keepBranch().then(() => home.save())])
   const stop = async (): Promise<void> => {
     await lab.close().catch((error: unknown) => process.stderr.write(`${String(error)}\n`))
     await home.close()
@@ -33,7 +35,7 @@ export async function start(entryUrl: string): Promise<(message: ToLabWorker) =>
     if (message.type === 'start') lab = openSiteLab(message, (text) => post({ type: 'frame', text }))
     else if (message.type === 'frame') lab.receive(message.frame)
     else if (message.type === 'link-tried') lab.onLinkTried()
-    else if (message.type === 'save') void home.save()
+    else if (message.type === 'save') void save()
     else void stop()
   }
 }

@@ -11,6 +11,7 @@ import { homeFolder, productFolder } from './folders.ts'
 export interface SiteLab {
   receive(frame: WindowFrame): void
   onLinkTried(): void
+  keepBranch(): Promise<void>
   close(): Promise<void>
 }
 
@@ -37,5 +38,10 @@ export function openSiteLab(
   let onLinkTried = (): void => {}
   open.startWhenShown(hasLink ? new Promise((resolve) => (onLinkTried = resolve)) : undefined)
   const window = serveWindow(open.services, (frame) => send(frameText(frame)))
-  return { receive: (frame) => window.receive(frame), onLinkTried, close: () => open.close() }
+  return {
+    receive: (frame) => window.receive(frame),
+    onLinkTried,
+    keepBranch: () => open.keepBranch(),
+    close: () => open.close(),
+  }
 }

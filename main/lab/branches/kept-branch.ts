@@ -1,39 +1,51 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { TrashEntry } from '../../../preload/contract/trash.ts'
-import { inheritProvenance, markKeysCopied } from '../../cluster-thread/key-provenance.node.ts'
+import { missingOn } from '../../../preload/contract/hosts.ts'
+import { inheritProvenance } from '../../cluster-thread/key-provenance.node.ts'
 import { removePathSync } from '../../kernel/busy-files.node.ts'
 import { labNameProblem } from '../host/paths.ts'
 import type { Lab } from '../lifecycle/lab.ts'
-import type { WayBack } from '../lifecycle/way-back.ts'
-import { copyTree, flushTree } from '../store/folders.ts'
 import { writePrivate } from '../store/lab-file.ts'
 import { LabStore } from '../store/lab-store.ts'
+import { labelIn } from '../store/lab-trash.ts'
 import { Trash } from '../store/trash.ts'
 import { keepBranch, writeBranch } from './branch.ts'
 
 /** In the original's folder until a window has shown it: the name of the lab that its branch became at a quit. */
 const noteFile = 'kept-branch'
 
+/** The id of each running branch's latest copy in Recently deleted. */
+const copies = new WeakMap<Lab, string>()
+
 /** False for a branch whose thread has failed or hangs, since its disks are in that thread's memory. */
 const canBeSaved = ({ origin, state, options }: Lab): boolean =>
   origin !== undefined && !state.unresponsive && !options.replay
 
-/** Copies a running branch to Recently deleted. */
-export async function trashBranch(branch: Lab, original: Lab): Promise<TrashEntry | undefined> {
-  if (!canBeSaved(branch)) return undefined
+const hasOneLab = ({ options }: Lab): boolean => missingOn(options.host, 'savedLabs') !== undefined
+
+/** Copies a running branch to Recently deleted, in place of its earlier copy. */
+export async function trashBranch(branch: Lab, original: Lab): Promise<void> {
+  if (!canBeSaved(branch)) return
+  const trash = new Trash(branch.options.home)
   const { name } = original.state
-  const label = { kind: 'branch', title: `Branch of lab "${name}"`, details: { original: name } }
-  return new Trash(branch.options.home).build(label, async (folder) => {
+  const title = `Branch of lab "${name}"`
+  // Where it cannot become a lab of its own, it comes back in the place of its original's state.
+  const label = hasOneLab(original)
+    ? labelIn(original.folder, { kind: 'lab-state', title })
+    : { kind: 'branch', title, details: { original: name } }
+  const { id } = await trash.build(label, async (folder) => {
     await writeBranch(branch, folder)
     // Its keys count as copied only once it comes back as a lab.
     inheritProvenance(branch.folder, folder)
   })
+  const earlier = copies.get(branch)
+  copies.set(branch, id)
+  if (earlier && trash.find(earlier)) trash.erase(earlier)
 }
 
-/** Saves the branch that is open at a quit as a lab. That of an ephemeral lab goes to Recently deleted instead. */
+/** Saves the branch as a lab. Where the original is ephemeral or the only lab, it goes to Recently deleted instead. */
 export async function keepAtQuit(branch: Lab, original: Lab): Promise<void> {
-  if (original.state.ephemeral) return void (await trashBranch(branch, original))
+  if (original.state.ephemeral || hasOneLab(original)) return trashBranch(branch, original)
   if (!canBeSaved(branch)) return
   const name = freeBranchName(original.options.home, original.state.name)
   await keepBranch(branch, name)
@@ -41,35 +53,17 @@ export async function keepAtQuit(branch: Lab, original: Lab): Promise<void> {
 }
 
 /** Returns, once, the lab that this one's branch became at the last quit. */
-export function takeKeptName(original: Lab): string | undefined {
-  const path = join(original.folder, noteFile)
+export function takeKeptName({ folder, options }: Lab): string | undefined {
+  const path = join(folder, noteFile)
   try {
     const name = readFileSync(path, 'utf8')
     removePathSync(path)
-    return labNameProblem(name) || !isTaken(original.options.home, name) ? undefined : name
+    return !labNameProblem(name) && existsSync(join(options.home, 'labs', name)) ? name : undefined
   } catch {
     // Only a convenience: the lab is in the list either way.
     return undefined
   }
 }
 
-/** Its timeline is gone, so a branch comes back as a stored lab. */
-export const bringBackBranch: WayBack = async ({ home, content, details }) => {
-  const name = freeBranchName(home, String(details['original']))
-  markKeysCopied(content, home)
-  await new LabStore(home).build(name, async (folder) => {
-    await copyTree(content, folder)
-    await flushTree(folder)
-  })
-  return { message: `the branch is back as the lab "${name}"`, lab: name }
-}
-
-const isTaken = (home: string, name: string): boolean => existsSync(join(home, 'labs', name))
-
-function freeBranchName(home: string, original: string): string {
-  const base = `${labNameProblem(original) ? 'lab' : original.slice(0, 28)}-branch`
-  for (let number = 1; ; number++) {
-    const name = number === 1 ? base : `${base}-${number}`
-    if (!isTaken(home, name)) return name
-  }
-}
+export const freeBranchName = (home: string, original: string): string =>
+  new LabStore(home).freeName(`${labNameProblem(original) ? 'lab' : original.slice(0, 30)}-branch`)

@@ -10,7 +10,6 @@ import {
 import { realClusterPrefix } from '../../../preload/contract/remote.ts'
 import type { LabServices } from '../../../preload/contract/services.ts'
 import { rethrow } from '../errors/rethrow.ts'
-import type { WayBack } from '../lifecycle/way-back.ts'
 import { checkedDraft, checkedSource, DraftFiles } from './draft-files.ts'
 import { mayHoldSecret } from './secrets.ts'
 
@@ -22,14 +21,8 @@ interface DraftServices {
 /** The windows of this process, each with its home folder. */
 const listeners = new Map<(event: DraftEvent) => void, string>()
 
-function announce(home: string, event: DraftEvent): void {
+export function announce(home: string, event: DraftEvent): void {
   for (const [listener, listenerHome] of listeners) if (listenerHome === home) listener(event)
-}
-
-export const bringBackDraft: WayBack = ({ home, content, details }) => {
-  const { draft, replaced } = new DraftFiles(home).adopt(content, String(details['lab']))
-  announce(home, { type: 'written', draft })
-  return { message: `the draft of ${draft.name} is back in Editor`, ...(replaced && { undo: replaced.id }) }
 }
 
 /** Keeps the editor's drafts for all windows. Those with a secret of a real cluster never reach the disk. */

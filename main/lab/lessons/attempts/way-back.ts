@@ -16,7 +16,7 @@ export const bringBackLesson: WayBack = async ({ home, content, current }) => {
   const replaced = store.adopt(attempt)
   return {
     message: `lesson "${title}" is back at ${label}${wasShown ? '' : ', under Practise › Unfinished lessons'}`,
-    ...(replaced && { undo: replaced.id }),
+    undo: replaced?.id,
     ...(wasShown && { reopens: { lesson: id } }),
   }
 }

@@ -48,7 +48,7 @@ export const bringBackExamTask: WayBack = async ({ home, content, details, curre
     save(kept)
     return {
       message: `your work on task ${number} is back`,
-      ...(replaced && { undo: replaced.id }),
+      undo: replaced?.id,
       ...(wasShown && { reopens: { exam: id } }),
     }
   } finally {
