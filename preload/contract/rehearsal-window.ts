@@ -38,8 +38,6 @@ export interface FinishedRehearsal {
   readonly id: number
   readonly request: RehearsalRequest
   readonly report: RehearsalReport
-  /** The names of the Secrets that its replay files hold. */
-  readonly secrets: readonly string[]
 }
 
 export interface RehearsalState {
@@ -72,7 +70,7 @@ export interface OpenReplay extends Pick<ReplayFile, 'workload' | 'finding'> {
   readonly scenario: ScenarioName
   readonly seed: number
   readonly moment: ReplayMoment
-  /** Set if it came from a file that holds Secrets. */
+  /** Set if it came from a file whose passwords were replaced. */
   readonly warning?: string
   /** False while the window shows the user's lab or a branch. */
   readonly shown: boolean
@@ -96,7 +94,8 @@ export interface RehearsalCalls {
   'rehearsal.cancel': { readonly argument: null; readonly result: null }
   'replay.export': {
     readonly argument: ReplayChoice
-    readonly result: { readonly fileName: string; readonly content: string }
+    /** `note` says which passwords were replaced. */
+    readonly result: { readonly fileName: string; readonly content: string; readonly note?: string }
   }
   /** Resolves with whether the replay is shown. If not, `replay.state` has the reason, unless it was cancelled. */
   'replay.open': { readonly argument: ReplayChoice; readonly result: boolean }

@@ -1,6 +1,6 @@
 import type { FindingKind, ObjectId, RehearsalRun } from './rehearsal.ts'
 
-export const replayFormat = 1
+export const replayFormat = 2
 export const replayExtension = '.orrery-replay'
 
 /** A file past a limit is refused. */
@@ -15,7 +15,7 @@ export const replayLimits = {
 /** One run of a rehearsal, and what to look at in it. docs/contributors/storage-format.md describes it. */
 export interface ReplayFile {
   readonly type: 'orrery-replay'
-  readonly format: typeof replayFormat
+  readonly format: 1 | typeof replayFormat
   /** The version of Orrery that wrote it. */
   readonly release: string
   readonly workload: ObjectId
@@ -24,19 +24,21 @@ export interface ReplayFile {
   /** Where the run paused in that release. Opening the file finds the moment anew, and compares. */
   readonly pauseAtMs: number
   readonly run: RehearsalRun
+  /** What has a made-up value in `run`, or was removed from it. Absent in format 1, which holds the real values. */
+  readonly replaced?: readonly Replaced[]
 }
 
-/** The names of the Secrets in a run. */
-export function secretsOf({ objects, from = [] }: Pick<RehearsalRun, 'objects' | 'from'>): string[] {
-  const secrets = [...objects, ...from].filter(({ apiVersion, kind }) => apiVersion === 'v1' && kind === 'Secret')
-  return [...new Set(secrets.map(({ metadata }) => String(metadata.name ?? '(unnamed)')))]
+export interface Replaced {
+  /** Such as `Secret/db`. */
+  readonly object: string
+  readonly fields: readonly string[]
 }
 
-/** Undefined without Secrets. */
-export function secretsWarning(secrets: readonly string[]): string | undefined {
-  if (secrets.length === 0) return undefined
-  const names = secrets.slice(0, 3).map((name) => name.replace(/[^\w.()-]/g, '?').slice(0, 63))
-  const listed = `${names.join(', ')}${secrets.length > 3 ? ', …' : ''}`
-  const count = secrets.length === 1 ? '1 Secret' : `${secrets.length} Secrets`
-  return `The replay file holds ${count} (${listed}), unencrypted. Share it only with people who may read them.`
+/** Says what a file's passwords were replaced in. Undefined if it had none. */
+export function replacedNote(replaced: readonly Replaced[] = []): string | undefined {
+  if (replaced.length === 0) return undefined
+  // The names come from a file, and are printed on a terminal.
+  const names = replaced.slice(0, 5).map(({ object }) => object.replace(/[^\w./-]/g, '?').slice(0, 80))
+  const more = replaced.length > names.length ? ` and ${replaced.length - names.length} more` : ''
+  return `Passwords were replaced in ${names.join(', ')}${more}. The replay file lists each field under "replaced".`
 }

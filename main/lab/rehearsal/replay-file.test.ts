@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { afterAll, expect, test } from 'vitest'
-import { replayLimits, secretsWarning } from '../../../preload/contract/replay-file.ts'
-import { readReplayFile, replayFileOf, saveReplayFile } from './replay-file.ts'
+import { replacedNote, replayLimits } from '../../../preload/contract/replay-file.ts'
+import { formatReplayFile, readReplayFile, replayFileOf, saveReplayFile } from './replay-file.ts'
 
 // Released files look like this one. Never change it: add a fixture for a new format.
 const fixture = join(import.meta.dirname, 'testing/format-1.orrery-replay')
@@ -36,16 +36,35 @@ test.each([
   expect(readSaved(bytes)).toEqual(JSON.parse(text))
 })
 
-test('a saved finding opens with the same run, is private, and warns of its Secrets', async () => {
+test('a saved finding opens with the same run, is private, and has no password', async () => {
   const { run, workload, finding, pauseAtMs } = JSON.parse(text)
   const replay = { scenario: run.scenario, seed: run.seed, pauseAtMs, text: '' }
   const subject = { id: 'id', workload, ...finding, replay }
   const path = join(folder, 'new', 'web.orrery-replay')
-  const warning = await saveReplayFile(path, replayFileOf({ objects: run.objects }, subject, '0.4.0'))
-  expect(warning).toContain('holds 1 Secret (token)')
-  expect(readReplayFile(path)).toMatchObject({ workload, finding, pauseAtMs, run: { objects: run.objects, seed: 1 } })
+  const note = await saveReplayFile(path, replayFileOf({ objects: run.objects }, subject, '0.4.0'))
+  expect(note).toContain('Passwords were replaced in Secret/token.')
+  const objects = [{ ...run.objects[0], stringData: { token: 'placeholder' } }, ...run.objects.slice(1)]
+  const replaced = [{ object: 'Secret/token', fields: ['stringData.token'] }]
+  expect(readReplayFile(path)).toMatchObject({
+    format: 2,
+    workload,
+    finding,
+    pauseAtMs,
+    replaced,
+    run: { objects, seed: 1 },
+  })
   if (process.platform !== 'win32') expect(statSync(path).mode & 0o077).toBe(0)
   expect(await saveReplayFile(path, replayFileOf({ objects: run.objects.slice(1) }, subject, '0.4.0'))).toBeUndefined()
+})
+
+test("an upgrade's previous objects and a finding's words have no password either", () => {
+  const file = JSON.parse(text)
+  file.run.from = [{ ...file.run.objects[0], stringData: { token: 'walnut-heron-27' } }]
+  file.finding.cause = 'The hook ran `login walnut-heron-27`.'
+  expect(JSON.parse(formatReplayFile(file).content)).toMatchObject({
+    finding: { cause: 'The hook ran `login placeholder2`.' },
+    run: { from: [{ stringData: { token: 'placeholder2' } }] },
+  })
 })
 
 test('every truncation is refused as such', () => {
@@ -65,10 +84,10 @@ test.each([
   [Buffer.from(text.replace('Lost', 'é'), 'latin1'), 'is not valid UTF-8'],
   [text.replace('"seed"', 'seed'), 'it is damaged'],
   [
-    changed((file) => Object.assign(file, { format: 2, run: 'new' })),
-    'it has format 2, and this Orrery reads up to format 1',
+    changed((file) => Object.assign(file, { format: 3, run: 'new' })),
+    'it has format 3, and this Orrery reads up to format 2',
   ],
-  [changed((file) => (file.format = '1')), 'format must be 1, not "1"'],
+  [changed((file) => (file.format = '1')), 'format must be 1 or 2, not "1"'],
   [changed((file) => delete file.run.seed), 'run.seed is missing'],
   [changed((file) => (file.run.seed = 1.5)), 'a seed must be a whole number'],
   [changed((file) => (file.run.objects = {})), 'run.objects must be Array'],
@@ -94,5 +113,5 @@ test('a missing file, a folder and a file past the limit are refused', () => {
 test("a file's text cannot control the terminal", () => {
   const content = changed((file) => (file.run['\u001b[2J'] = 1))
   expect(() => readSaved(Buffer.from(content))).toThrow('run. [2J is not a field')
-  expect(secretsWarning(['\u001b[2J'])).toContain('(??2J)')
+  expect(replacedNote([{ object: '\u001b[2J', fields: [] }])).toContain('in ??2J.')
 })

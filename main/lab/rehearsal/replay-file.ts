@@ -8,14 +8,9 @@ import {
   type Finding,
   type RehearsalCell,
   type RehearsalInput,
+  type RehearsalObject,
 } from '../../../preload/contract/rehearsal.ts'
-import {
-  replayFormat,
-  replayLimits,
-  secretsOf,
-  secretsWarning,
-  type ReplayFile,
-} from '../../../preload/contract/replay-file.ts'
+import { replayFormat, replayLimits, replacedNote, type ReplayFile } from '../../../preload/contract/replay-file.ts'
 import { decodeTextStrictly } from '../../kernel/text-file.ts'
 import { exceededLimit } from '../host/json-limits.ts'
 import { checkRun, describeRun } from '../../experiments/rehearsal/input/input.ts'
@@ -23,6 +18,7 @@ import { idOf, isWorkload, keyOfId } from '../../experiments/rehearsal/input/obj
 import { fileErrorReason } from '../errors/file-error.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import { saveFile } from '../host/save-file.ts'
+import { Redactor } from '../redaction/redact.ts'
 
 const type = 'orrery-replay'
 const tooLarge = `it is larger than ${replayLimits.bytesMax / 1_048_576} MiB, the limit for a replay file`
@@ -74,7 +70,13 @@ const format1 = v.strictObject({
   }),
 })
 
-/** The replay of a finding, or of a cell that ran. `input` is the one that gave the report. */
+const format2 = v.strictObject({
+  ...format1.entries,
+  format: v.literal(2),
+  replaced: v.array(v.strictObject({ object: v.string(), fields: v.array(v.string()) })),
+})
+
+/** The replay of a finding, or of a cell that ran, with its real passwords. `input` is the one that gave the report. */
 export function replayFileOf(input: RehearsalInput, subject: Finding | RehearsalCell, release: string): ReplayFile {
   if (!subject.replay) throw new LabUsageError('that scenario did not run, so it has no replay')
   const { kind, namespace, name } = subject.workload
@@ -90,23 +92,44 @@ export function replayFileOf(input: RehearsalInput, subject: Finding | Rehearsal
   }
 }
 
-/** Throws LabUsageError if the file would be too large to open. */
-export function formatReplayFile(file: ReplayFile): string {
-  const content = `${JSON.stringify(file, null, 2)}\n`
-  if (Buffer.byteLength(content) > replayLimits.bytesMax) throw new LabUsageError(`cannot save the replay: ${tooLarge}`)
-  return content
+function withoutPasswords({ run, finding, ...file }: ReplayFile): ReplayFile {
+  const redactor = new Redactor([...run.objects, ...(run.from ?? [])])
+  const replaced = new Map<string, readonly string[]>()
+  const redact = (original: RehearsalObject): RehearsalObject => {
+    const { object, fields } = redactor.redact(original)
+    const id = `${object.kind}/${object.metadata.name}`
+    if (fields.length > 0) replaced.set(id, [...new Set([...(replaced.get(id) ?? []), ...fields])])
+    return object
+  }
+  const objects = { objects: run.objects.map(redact), ...(run.from && { from: run.from.map(redact) }) }
+  const sentence = (words: string): string => redactor.text(words).slice(0, replayLimits.textMax)
+  return {
+    ...file,
+    format: replayFormat,
+    ...(finding && { finding: { ...finding, title: sentence(finding.title), cause: sentence(finding.cause) } }),
+    replaced: [...replaced].map(([id, fields]) => ({ object: id, fields })),
+    run: { ...run, ...objects },
+  }
 }
 
-/** Writes a file that only the user can read. Returns a warning to show if it holds Secrets. */
+/** Returns a file's text without its passwords, and a note on them. Throws LabUsageError if it is too large to open. */
+export function formatReplayFile(original: ReplayFile): { readonly content: string; readonly note?: string } {
+  const file = withoutPasswords(original)
+  const content = `${JSON.stringify(file, null, 2)}\n`
+  if (Buffer.byteLength(content) > replayLimits.bytesMax) throw new LabUsageError(`cannot save the replay: ${tooLarge}`)
+  return { content, note: replacedNote(file.replaced) }
+}
+
+/** Writes a file that only the user can read. Returns a note to show if passwords were replaced. */
 export async function saveReplayFile(path: string, file: ReplayFile): Promise<string | undefined> {
-  const content = formatReplayFile(file)
+  const { content, note } = formatReplayFile(file)
   try {
     mkdirSync(dirname(path), { recursive: true })
   } catch (cause) {
     throw new Error(`cannot write ${path}: ${fileErrorReason(cause)}`, { cause })
   }
   await saveFile(path, content, { isPrivate: true })
-  return secretsWarning(secretsOf(file.run))
+  return note
 }
 
 /** Throws LabUsageError, which names the file and the problem. */
@@ -145,8 +168,8 @@ function parse(bytes: Uint8Array): ReplayFile {
   const { format } = header.output
   if (typeof format === 'number' && format > replayFormat)
     throw new Error(`it has format ${format}, and this Orrery reads up to format ${replayFormat}; upgrade to open it`)
-  const { issues } = v.safeParse(format1, json, { abortEarly: true })
-  if (issues) throw new Error(problemOf(issues[0]))
+  const { issues } = v.safeParse(format === 2 ? format2 : format1, json, { abortEarly: true })
+  if (issues) throw new Error(problemOf(issues[0], format))
   // The parser's output reorders keys, and the run must get the objects exactly as they were saved.
   const file = json as ReplayFile
   const run = checkRun(file.run)
@@ -171,10 +194,11 @@ function parseJson(content: string): unknown {
   }
 }
 
-function problemOf(issue: v.BaseIssue<unknown>): string {
+function problemOf(issue: v.BaseIssue<unknown>, format: unknown): string {
   const field = v.getDotPath(issue) ?? 'it'
-  if (issue.expected === 'never') return `${field} is not a field of format ${replayFormat}`
+  if (issue.expected === 'never') return `${field} is not a field of format ${String(format)}`
   if (issue.received === 'undefined') return `${field} is missing`
+  if (field === 'format') return `format must be 1 or 2, not ${issue.received}`
   if (issue.type === 'max_length') return `${field} is longer than ${String(issue.requirement)} characters`
   return issue.type === 'regex' ? `${field} is not valid` : `${field} must be ${issue.expected}, not ${issue.received}`
 }

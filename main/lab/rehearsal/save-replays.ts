@@ -7,9 +7,9 @@ import { replayFileOf, saveReplayFile } from './replay-file.ts'
 /** Leaves room for a number and the extension in a file name of 255 bytes. */
 const nameLengthMax = 200
 
-/** Saves each finding's replay under a name that is free. Returns the lines to show, with any warning about Secrets. */
+/** Saves each finding's replay under a name that is free. Returns the lines to show, with a note on replaced passwords. */
 export async function saveReplays(folder: string, { input, report }: Rehearsed): Promise<string[]> {
-  const warnings = new Set<string>()
+  const notes = new Set<string>()
   const lines: string[] = []
   for (const [index, finding] of report.findings.entries()) {
     const name = join(folder, finding.id.slice(-nameLengthMax))
@@ -17,13 +17,13 @@ export async function saveReplays(folder: string, { input, report }: Rehearsed):
     for (let number = 2; lstatSync(path, { throwIfNoEntry: false }); number++)
       path = `${name}-${number}${replayExtension}`
     try {
-      const warning = await saveReplayFile(path, replayFileOf(input, finding, report.release))
-      if (warning) warnings.add(`Warning: ${warning}`)
+      const note = await saveReplayFile(path, replayFileOf(input, finding, report.release))
+      if (note) notes.add(note)
     } catch (cause) {
       // No longer a usage error: the rehearsal has run.
       throw new Error((cause as Error).message, { cause })
     }
     lines.push(`Saved the replay of finding ${index + 1}: ${path}`)
   }
-  return [...lines, ...warnings]
+  return [...lines, ...notes]
 }

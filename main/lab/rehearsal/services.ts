@@ -42,7 +42,7 @@ export function rehearsalServices(current: CurrentLab<Lab>, branches: BranchCont
           const { file, name } = (await loaded()).replayOf(choice, release())
           return {
             fileName: name + replayExtension,
-            content: (await import('./replay-file.ts')).formatReplayFile(file),
+            ...(await import('./replay-file.ts')).formatReplayFile(file),
           }
         }),
       'replay.open': (choice) => replays.open(async () => (await loaded()).replayOf(choice, release())),

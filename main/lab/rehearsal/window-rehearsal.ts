@@ -6,7 +6,6 @@ import type {
   RehearsalTarget,
   ReplayChoice,
 } from '../../../preload/contract/rehearsal-window.ts'
-import { secretsOf } from '../../../preload/contract/replay-file.ts'
 import { checkInput } from '../../experiments/rehearsal/input/input.ts'
 import { idOf, isWorkload } from '../../experiments/rehearsal/input/objects.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
@@ -85,7 +84,7 @@ export class WindowRehearsal {
       })
       const id = (this.#state.result?.id ?? 0) + 1
       this.#input = input
-      this.#state = { result: { id, request, report, secrets: secretsOf(input) } }
+      this.#state = { result: { id, request, report } }
     } catch (error) {
       if (!signal.aborted) this.#state = { ...this.#state, failure: (error as Error).message }
     }

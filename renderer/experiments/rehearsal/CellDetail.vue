@@ -4,11 +4,9 @@ import { computed, ref, watch } from 'vue'
 import { scenarioTitles } from '../../../preload/contract/rehearsal.ts'
 import { acceptedLossOf } from '../../../preload/contract/rehearsal-summary.ts'
 import type { FinishedRehearsal } from '../../../preload/contract/rehearsal-window.ts'
-import { secretsWarning } from '../../../preload/contract/replay-file.ts'
 import Panel from '../../shared/design/Panel.vue'
 import { counted, countText } from '../../../main/text/number.ts'
 import { useBranches } from '../../shared/stores/branches.ts'
-import { askFirst } from '../../shared/stores/confirmation.ts'
 import { findingsOf, leadOf } from './cells.ts'
 import FixPanel from './FixPanel.vue'
 import { openReplay, saveReplay } from './replay-actions.ts'
@@ -27,10 +25,6 @@ function open(): void {
   if (finding.value || cell.value.replay) openReplay(choice.value)
 }
 
-async function save(): Promise<void> {
-  const [chosen, text] = [choice.value, secretsWarning(props.result.secrets)]
-  if (!text || (await askFirst({ title: 'Save the replay?', action: 'Save with Secrets', text }))) saveReplay(chosen)
-}
 defineExpose({ open })
 </script>
 
@@ -48,7 +42,7 @@ defineExpose({ open })
         </option>
       </select>
       <template v-if="finding || cell.replay">
-        <button class="button" @click="save">Save replay…</button>
+        <button class="button" @click="$event.detail > 1 || saveReplay(choice)">Save replay…</button>
         <button v-if="branches.allowsReplays" class="button primary" @click="open">
           <Play :size="11" fill="currentColor" aria-hidden="true" />Open replay
         </button>

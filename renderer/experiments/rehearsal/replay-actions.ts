@@ -13,6 +13,9 @@ export function saveReplay(choice: ReplayChoice): void {
   const toasts = useToasts()
   const type = { name: 'Orrery replay', extensions: [replayExtension.slice(1)] }
   call('replay.export', choice)
-    .then(({ fileName, content }) => saveFile(content, { title: 'Save replay', fileName, type, isPrivate: true }))
-    .then((file) => file && toasts.note('Saved the replay', file), reportFailure('The replay was not saved'))
+    .then(async ({ fileName, content, note }) => {
+      const file = await saveFile(content, { title: 'Save replay', fileName, type, isPrivate: true })
+      if (file) toasts.note('Saved the replay', note ? `${file}. ${note}` : file)
+    })
+    .catch(reportFailure('The replay was not saved'))
 }

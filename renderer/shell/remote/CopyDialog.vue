@@ -36,8 +36,7 @@ const sections = computed(() =>
         >Copied {{ counted(copy.report.copied.length, 'object') }}. The real cluster was not changed.</template
       >
       <template v-else>
-        Secret values are replaced, unknown images run as placeholders and volumes start empty. ConfigMaps, arguments
-        and environment variables are stored on this computer as they are.
+        Secrets and passwords get made-up values, unknown images run as placeholders and volumes start empty.
       </template>
     </template>
     <template v-if="copy.report">

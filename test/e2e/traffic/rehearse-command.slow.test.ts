@@ -78,7 +78,9 @@ test("reports a chart's finding and saves its replay; the package's function giv
   })
   expect(stdout).not.toContain(folder)
   expect(readFileSync(at('reports/junit.xml'), 'utf8')).toContain('<failure type="lost-requests"')
-  expect(stderr).toMatch(/^Saved the replay of finding 1: .*-2.orrery-replay\nWarning: .*1 Secret \(key\).*\n$/)
+  expect(stderr).toMatch(
+    /^Saved the replay of finding 1: .*-2.orrery-replay\nPasswords were replaced in Secret\/key\..*\n$/,
+  )
   expect(readFileSync(earlier, 'utf8')).toBe('mine')
   expect(JSON.parse(readFileSync(at(`replays/${name}-2.orrery-replay`), 'utf8'))).toMatchObject({ run: { seed: 4 } })
 

@@ -82,10 +82,9 @@ test('a rehearsal in the window leaves the lab as it is, and its replay loses th
   await bridge.call('replay.cancel', null)
   expect([await opening, await stateOf('replay.state')]).toEqual([false, {}])
 
-  await button(page, 'Save replay…').click()
-  await page.getByText('holds 1 Secret (token)').waitFor()
-  const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save with Secrets').click()])
+  const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save replay…').click()])
   const saved = readReplayFile(await download.path())
+  expect(saved.replaced).toMatchObject([{ object: 'Secret/token' }])
   const { pauseAtMs, text } = finding.replay
   expect(await findMoment(saved, { product: root, release: saved.release })).toEqual({ pauseAtMs, text })
 

@@ -87,7 +87,7 @@ function spansByPlace(word: string, previous: string, program: string): Span[] {
   return user ? [...spans, ...spansInLogin(user)] : spans
 }
 
-function spansInWords(argv: readonly string[]): Span[][] {
+export function spansInWords(argv: readonly string[]): Span[][] {
   const programs = programsOf(argv)
   return argv.map((word, index) => [...spansByPlace(word, argv[index - 1] ?? '', programs[index]!), ...spansIn(word)])
 }
@@ -115,7 +115,7 @@ function spansInExecQuery(text: string): Span[] {
 /** Most strings of a view are names, which need no closer look. */
 const plainName = /^(?!eyJ|glpat-|xox)[A-Za-z\d/-]*$/
 
-function spansIn(text: string): Span[] {
+export function spansIn(text: string): Span[] {
   if (plainName.test(text)) return []
   const spans = [...spansByPattern(text), ...spansInExecQuery(text)]
   if (!text.includes(' -') && !/-cli |@/.test(text)) return spans
@@ -129,15 +129,24 @@ function spansIn(text: string): Span[] {
   return spans
 }
 
-function withMasks(text: string, spans: readonly Span[]): string {
+/** Replaces parts of a text. Those that touch or overlap count as one. */
+export function replaceSpans(text: string, spans: readonly Span[], replace: (value: string) => string): string {
+  const merged: [start: number, end: number][] = []
+  for (const [start, end] of spans.toSorted((a, b) => a[0] - b[0])) {
+    const last = merged.at(-1)
+    if (last && start <= last[1]) last[1] = Math.max(last[1], end)
+    else merged.push([start, end])
+  }
   let result = ''
   let copied = 0
-  for (const [place, [start, end]] of spans.toSorted((a, b) => a[0] - b[0]).entries()) {
-    if (start > copied || place === 0) result += text.slice(copied, start) + mask
-    copied = Math.max(copied, end)
+  for (const [start, end] of merged) {
+    result += text.slice(copied, start) + replace(text.slice(start, end))
+    copied = end
   }
   return result + text.slice(copied)
 }
+
+const withMasks = (text: string, spans: readonly Span[]): string => replaceSpans(text, spans, () => mask)
 
 /** Returns the same text if it has no credential. */
 export const maskCredentials = (text: string): string => withMasks(text, spansIn(text))

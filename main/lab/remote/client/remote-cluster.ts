@@ -70,7 +70,11 @@ export class RemoteCluster {
   }
 
   /** A list is one page; the caller follows `metadata.continue`. */
-  async request(request: ApiRequest): Promise<ApiResponse> {
+  request(request: ApiRequest): Promise<ApiResponse> {
+    return this.#request(request, false)
+  }
+
+  async #request(request: ApiRequest, showsSecrets: boolean): Promise<ApiResponse> {
     const { connection } = this
     const target = checkRequest(request, connection.state.writable)
     try {
@@ -87,7 +91,7 @@ export class RemoteCluster {
       let body = await readBody(response)
       if (status >= 300 && status < 400)
         throw new ConnectionError('failed', 'The server sent a redirect, which is not followed.')
-      if (isSecret(target) && status < 300) body = JSON.stringify(redactSecrets(jsonOf(body)))
+      if (isSecret(target) && status < 300 && !showsSecrets) body = JSON.stringify(redactSecrets(jsonOf(body)))
       const headers: Record<string, string> = {}
       for (const name of ['content-type', 'warning'] as const)
         if (response.headers[name]) headers[name] = redactCredentials(response.headers[name], connection.secrets, true)
@@ -98,8 +102,17 @@ export class RemoteCluster {
   }
 
   /** Throws a BridgeError with the server's Status. */
-  async read<T extends object>(path: string, accept = 'application/json'): Promise<T> {
-    const { status, body } = await this.request({ method: 'GET', path, headers: { accept } })
+  read<T extends object>(path: string, accept = 'application/json'): Promise<T> {
+    return this.#read(path, accept, false)
+  }
+
+  /** Like `read`, with Secrets' values, so that a copy can replace them wherever they occur. Never for the window. */
+  readUnredacted<T extends object>(path: string): Promise<T> {
+    return this.#read(path, 'application/json', true)
+  }
+
+  async #read<T extends object>(path: string, accept: string, showsSecrets: boolean): Promise<T> {
+    const { status, body } = await this.#request({ method: 'GET', path, headers: { accept } }, showsSecrets)
     if (status !== 200) throw this.#statusError(body, status)
     return jsonOf<T>(body)
   }

@@ -31,6 +31,22 @@ test('no Secret value or earlier manifest is kept, and typed Secrets stay usable
   expect(result.skipped.map(({ subject }) => subject)).toEqual(['Secret/token', 'ConfigMap/release'])
 })
 
+test('passwords outside Secrets get the same value as the Secret, even if it cannot be listed', () => {
+  const settings = (password: string) => ({ data: { URL: `postgres://app:${password}@db/app` } })
+  const env = [{ name: 'A', valueFrom: { secretKeyRef: { name: 'db', key: 'password' } } }]
+  const objects = [
+    object('ConfigMap', 'web', settings('heron-27')),
+    object('Pod', 'a', { spec: { containers: [{ image: 'nginx', env }] } }),
+  ]
+  for (const result of [
+    plan(object('Secret', 'db', { data: { password: btoa('heron-27') } }), ...objects),
+    planCopy('shop', { objects, skipped: [{ subject: 'Secret', reason: '' }] }),
+  ]) {
+    expect(result.objects).toMatchObject([{ data: { password: btoa('placeholder') } }, settings('placeholder'), {}])
+    expect(result.changed).toContainEqual({ subject: 'ConfigMap/web', reason: 'Left out the real value of data.URL' })
+  }
+})
+
 test("an operator's workload is copied, and its pods are left to the lab", () => {
   const ownedBy = (kind: string, uid: string) => ({ ownerReferences: [{ kind, uid, controller: true }] })
   expect(

@@ -26,7 +26,7 @@ interface Discovery {
   }[]
 }
 
-type Source = Pick<RemoteCluster, 'read'>
+type Source = Pick<RemoteCluster, 'read' | 'readUnredacted'>
 
 const objectsMax = 5_000
 const parallelReads = 8
@@ -43,7 +43,9 @@ export async function readNamespace(source: Source, namespace: string): Promise<
     try {
       let next = ''
       do {
-        const page = await source.read<List>(`${collectionPath(kind, namespace)}?continue=${encodeURIComponent(next)}`)
+        const page = await source.readUnredacted<List>(
+          `${collectionPath(kind, namespace)}?continue=${encodeURIComponent(next)}`,
+        )
         for (const item of page.items ?? []) objects.push({ ...item, kind, apiVersion: page.apiVersion })
         if (objects.length > objectsMax) throw new LabUsageError(`the namespace has more than ${objectsMax} objects`)
         next = page.metadata?.continue ?? ''

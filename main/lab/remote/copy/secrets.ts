@@ -1,21 +1,4 @@
-import { randomInt } from 'node:crypto'
-import { createAuthority } from '../../../node-commands/kubeadm/certificates.ts'
-import { Random } from '../../../kernel/random.ts'
 import type { Manifest } from './kinds.ts'
-
-/** Returns a function that gives a value of the right format for each key. All passwords are equal, so they match. */
-export function placeholderValues(): (keys: readonly string[]) => Record<string, string> {
-  const { certificate, key } = createAuthority('placeholder', new Random(randomInt(2 ** 32)), Date.now())
-  const typed = new Map([
-    ['tls.crt', certificate],
-    ['ca.crt', certificate],
-    ['tls.key', key],
-    ['ssh-privatekey', key],
-    ['.dockerconfigjson', '{"auths":{}}'],
-    ['.dockercfg', '{}'],
-  ])
-  return (keys) => Object.fromEntries(keys.map((name) => [name, btoa(typed.get(name) ?? 'placeholder')]))
-}
 
 interface Reference {
   readonly name?: string
