@@ -19,14 +19,22 @@ export interface Invocation {
   readonly input?: string
   /** The value of KUBE_EDITOR. Default: `true`, which changes nothing. */
   readonly editor?: string
+  /** Added to the environment. */
+  readonly variables?: Readonly<Record<string, string>>
 }
 
 /** Runs the real kubectl in a child process. */
-export function runReal({ argv, kubeconfig, folder, input, editor = 'true' }: Invocation): Promise<Outcome> {
+export function runReal({ argv, kubeconfig, folder, input, editor = 'true', variables }: Invocation): Promise<Outcome> {
   return new Promise((resolve, reject) => {
     const child = spawn(realKubectl(), argv, {
       cwd: folder,
-      env: { PATH: process.env.PATH, HOME: process.env.HOME ?? folder, KUBECONFIG: kubeconfig, KUBE_EDITOR: editor },
+      env: {
+        PATH: process.env.PATH,
+        HOME: process.env.HOME ?? folder,
+        KUBECONFIG: kubeconfig,
+        KUBE_EDITOR: editor,
+        ...variables,
+      },
     })
     let [out, err] = ['', '']
     child.stdout.on('data', (chunk: Buffer) => (out += chunk.toString()))
@@ -40,7 +48,14 @@ export function runReal({ argv, kubeconfig, folder, input, editor = 'true' }: In
 }
 
 /** Runs our kubectl in this process. */
-export async function runOurs({ argv, kubeconfig, folder, input, editor = 'true' }: Invocation): Promise<Outcome> {
+export async function runOurs({
+  argv,
+  kubeconfig,
+  folder,
+  input,
+  editor = 'true',
+  variables,
+}: Invocation): Promise<Outcome> {
   let [out, err] = ['', '']
   const streams: Streams = {
     out: (text) => void (out += typeof text === 'string' ? text : new TextDecoder().decode(text)),
@@ -57,8 +72,8 @@ export async function runOurs({ argv, kubeconfig, folder, input, editor = 'true'
     onInterrupt: () => () => {},
   }
   const environment: Environment = {
-    variables: { KUBECONFIG: kubeconfig, KUBE_EDITOR: editor, PATH: process.env.PATH },
-    homeFolder: process.env.HOME ?? homedir(),
+    variables: { KUBECONFIG: kubeconfig, KUBE_EDITOR: editor, PATH: process.env.PATH, ...variables },
+    homeFolder: variables?.HOME ?? process.env.HOME ?? homedir(),
     workingFolder: folder,
     now: () => Date.now(),
     sleep: (delayMs) => new Promise((resolve) => setTimeout(resolve, delayMs)),

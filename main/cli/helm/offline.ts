@@ -92,7 +92,7 @@ function offlineHelm({ files, random, note, warn, now, namespace, ...given }: Of
     readFileNow: files.read,
     kindOfPath: files.kindOf,
     ...{ access: unavailable, config: unavailable, configPath: unavailable, changeConfig: unavailable },
-    ...{ transport: unavailable, machine: { capture: unavailable } },
+    ...{ transport: unavailable, machine: { which: unavailable, capture: unavailable } },
   }
   const machine: HelmMachine = {
     ...{ random, list: files.list, gunzip: files.gunzip, pay: async () => {} },

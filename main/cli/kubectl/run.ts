@@ -79,7 +79,12 @@ export async function runKubectl(
     // Validate --request-timeout even for commands that send no request.
     requestTimeoutMs(globals)
     for (const name of ignoredFlags(globals))
-      notSimulated(streams, `kubectl --${name}`, 'it has no effect', { manual: 'differences.md#built-in-kubectl' })
+      notSimulated(
+        streams,
+        `kubectl --${name}`,
+        name === 'kuberc' ? 'only its credential plugin policy applies' : 'it has no effect',
+        { manual: 'differences.md#built-in-kubectl' },
+      )
     await connect.readPipes?.([...connectionFiles(globals, environment), ...templateFiles(parsed.values)])
     const code = await command.run({
       path,

@@ -43,6 +43,7 @@ function connectorOf(cluster: Cluster, environment: Environment, listener: ReadL
       randomSuffix: (length) => 'x'.repeat(length),
       decided: () => {},
       plugin: () => Promise.resolve(undefined),
+      which: programs,
       capture: programs,
       edit: programs,
       diff: programs,

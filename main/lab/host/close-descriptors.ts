@@ -1,4 +1,4 @@
-import { findExecutable } from './find-executable.ts'
+import { findExecutable } from '../../kernel/find-executable.node.ts'
 
 /** Bash drops PS1 when it is not interactive, so that comes as an argument. */
 const script =

@@ -116,7 +116,7 @@ export class Redactor {
     const replacement = this.#values.of(value)
     const isOrdinary =
       this.#isName(value) || commonWords.has(value.toLowerCase()) || /^(?:.{0,3}|\d{1,5}|true|false)$/i.test(value)
-    if (isOrdinary || value.length > searchedLengthMax || !value.isWellFormed()) return
+    if (isOrdinary || value.length > searchedLengthMax || /\p{Surrogate}/u.test(value)) return
     for (const form of [value, encodeURIComponent(value), JSON.stringify(value).slice(1, -1)])
       this.#searched.set(form, replacement)
     if (value.length >= 6) this.#searched.set(encodeBase64Text(value), encodeBase64Text(replacement))

@@ -41,6 +41,7 @@ export function localPrograms(context: ProcessContext): LocalMachine {
       for (const path of [live, merged, printed]) files.remove(path, { recursive: true })
       return { text, differs: code === 1 }
     },
+    which: (command) => context.which(command),
     async capture(argv, variables, interactive) {
       const path = temporary('kubectl-output-')
       files.write(path, '', { mode: 0o600 })

@@ -6,6 +6,7 @@ import { CliError } from '../cli-error.ts'
 import { fileLines } from '../file-text.ts'
 import type { KubeConfig, NamedCluster, NamedUser, ServerAccess } from './kubeconfig.ts'
 import type { ConfigFiles } from './load.ts'
+import { readPluginPolicy } from './plugin-policy.ts'
 import { unknownChoice, withMistake } from '../mistake.ts'
 
 type User = NamedUser['user']
@@ -81,11 +82,11 @@ export function accessOf(
   if (!URL.canParse(server)) throw new CliError(`host must be a URL or a host:port pair: ${quote(given)}`)
   const basic = user.username || user.password ? `${user.username ?? ''}:${user.password ?? ''}` : undefined
   const exec = token || basic || clientCertificate ? undefined : user.exec
-  if (exec) checkPluginPolicy(flags, environment, files)
   return {
     server,
     namespace: context?.namespace || 'default',
     contextName,
+    pluginPolicy: exec && readPluginPolicy(environment, files, flags.text('kuberc')),
     insecure,
     serverName: cluster['tls-server-name'],
     impersonation: impersonationHeaders(user),
@@ -93,19 +94,6 @@ export function accessOf(
     // Credentials are never sent over plain HTTP.
     ...(server.startsWith('https:') ? { certificateAuthority, clientCertificate, clientKey, token, basic, exec } : {}),
   }
-}
-
-/** We do not parse kuberc, so refuse to run a credential plugin if that file might forbid it. */
-function checkPluginPolicy(
-  flags: FlagValues,
-  { variables, homeFolder, workingFolder }: Environment,
-  files: ConfigFiles,
-): void {
-  const given = flags.text('kuberc') || variables.KUBERC
-  const path = given ? files.resolve(workingFolder, given) : files.resolve(homeFolder, '.kube/kuberc')
-  if (!files.exists(path)) return
-  if (/DenyAll|Allowlist/.test(fileLines(files.read(path), path)))
-    throw new CliError(`${path} restricts credential plugins; this kubectl cannot check that policy, so it runs none`)
 }
 
 function clusterWithFlags(stored: NamedCluster['cluster'], flags: FlagValues): NamedCluster['cluster'] {

@@ -147,6 +147,14 @@ function addMissing<T extends { name: string }>(into: T[], from: readonly T[] | 
   for (const entry of from ?? []) if (!into.some((known) => known.name === entry.name)) into.push(entry)
 }
 
+/** A kuberc's `DenyAll` or `Allowlist`. Without a policy, every credential plugin may run. */
+export interface PluginPolicy {
+  /** The kuberc's path. */
+  readonly file: string
+  /** Undefined for `DenyAll`. */
+  readonly allowlist?: readonly string[]
+}
+
 /**
  * The address and credentials of an API server. Certificates and keys are PEM strings, already read from their files.
  */
@@ -164,6 +172,7 @@ export interface ServerAccess {
   readonly basic?: string | undefined
   /** The credential plugin, when the user has no other credentials. */
   readonly exec?: ExecConfig | undefined
+  readonly pluginPolicy?: PluginPolicy | undefined
   /** Impersonation headers. Newlines separate multiple values of one header. */
   readonly impersonation?: Readonly<Record<string, string>>
   /** The kubeconfig files that were read. The next field lists their settings that are not simulated. */

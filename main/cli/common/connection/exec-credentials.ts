@@ -2,6 +2,7 @@ import { quote } from '../../../api/machinery/go-text.ts'
 import { encodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import { CliError } from '../cli-error.ts'
 import type { ExecConfig, ServerAccess } from '../config/kubeconfig.ts'
+import { allowedPlugin } from '../config/plugin-policy.ts'
 import { ConnectionError } from './connection-error.ts'
 
 export interface Captured {
@@ -11,6 +12,8 @@ export interface Captured {
 
 /** Runs credential plugins. */
 export interface ProgramRunner {
+  /** Finds a program in the user's PATH. */
+  which(command: string): string | undefined
   /**
    * Runs a program with extra environment variables and captures its stdout. Returns undefined if the program is not
    * found.
@@ -58,7 +61,13 @@ export async function withExecCredentials(
     ...Object.fromEntries((exec.env ?? []).map(({ name, value }) => [name, value])),
     KUBERNETES_EXEC_INFO: JSON.stringify({ kind: 'ExecCredential', apiVersion, spec }),
   }
-  const result = await machine.capture([command, ...(exec.args ?? [])], variables, interactive)
+  let program = command
+  try {
+    if (access.pluginPolicy) program = allowedPlugin(access.pluginPolicy, command, (name) => machine.which(name))
+  } catch (error) {
+    throw failure((error as Error).message)
+  }
+  const result = await machine.capture([program, ...(exec.args ?? [])], variables, interactive)
   if (!result)
     throw failure(`exec: executable ${command} not found${exec.installHint ? `\n\n${exec.installHint}` : ''}`)
   if (result.code !== 0) throw failure(`exec: executable ${command} failed with exit code ${result.code}`)

@@ -126,8 +126,11 @@ describe('kubeconfig', () => {
   it('reports a credential plugin that fails or cannot prompt, and prefers --token', async () => {
     expect((await run(line, withPlugin('process.exit(3)'))).err).toContain('failed with exit code 3')
     expect((await run(line, withPlugin(answer, 'Always'))).err).toContain('standard input is not a terminal')
-    const denied = { ...withPlugin(answer), rc: 'credentialPluginPolicy: DenyAll' }
-    expect((await run(`${line} --kuberc=rc`, denied)).err).toContain('restricts credential plugins')
+    const denied = {
+      ...withPlugin(answer),
+      rc: 'apiVersion: kubectl.config.k8s.io/v1beta1\nkind: Preference\ncredentialPluginPolicy: DenyAll',
+    }
+    expect((await run(`${line} --kuberc=rc`, denied)).err).toContain('not allowed: policy set to "DenyAll"')
     expect((await run(`${line} --token=own`, withPlugin('process.exit(3)'))).out).toContain('Server Version: own')
   })
 })

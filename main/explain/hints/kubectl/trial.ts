@@ -116,6 +116,7 @@ export function tryKubectl(scene: Scene, argv: readonly string[], validates: boo
       machine: {
         randomSuffix: (length) => 'x'.repeat(length),
         plugin: async () => undefined,
+        which: (command) => command,
         capture: () => stop('program'),
         edit: () => stop('edit'),
         diff: () => stop('diff'),

@@ -1,11 +1,14 @@
 import type { ChildProcess } from 'node:child_process'
-import { existsSync } from 'node:fs'
-import { isAbsolute } from 'node:path'
+import { existsSync, readFileSync } from 'node:fs'
+import { homedir } from 'node:os'
+import { isAbsolute, resolve } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 import { ExecAuth, type CredentialStatus } from 'client-node-1/dist/exec_auth.js'
 import spawn from 'cross-spawn'
 import { closingDescriptors } from '../../host/close-descriptors.ts'
-import { findExecutable } from '../../host/find-executable.ts'
+import { allowedPlugin, readPluginPolicy } from '../../../cli/common/config/plugin-policy.ts'
+import { findExecutable } from '../../../kernel/find-executable.node.ts'
+import { asSentence } from '../../../../preload/contract/letter-case.ts'
 import { redactText } from '../../../text/redact-text.ts'
 import { ConnectionError } from './connection-error.ts'
 import type { KubeContext } from './kubeconfig.ts'
@@ -23,6 +26,17 @@ export interface PluginHost {
   readonly closed: AbortSignal
   /** Receives the plugin's login instructions, such as a device code, and undefined when it has ended. */
   readonly onPrompt: (prompt: string | undefined) => void
+}
+
+/** Returns the program to run if the user's kuberc has a policy. Throws ConnectionError if that forbids the plugin. */
+function checkedAgainstKuberc(command: string, variables: NodeJS.ProcessEnv): string | undefined {
+  const environment = { variables, homeFolder: variables.HOME || homedir(), workingFolder: process.cwd() }
+  try {
+    const policy = readPluginPolicy(environment, { exists: existsSync, read: (path) => readFileSync(path), resolve })
+    return policy && allowedPlugin(policy, command, (name) => findExecutable(name, variables))
+  } catch (error) {
+    throw new ConnectionError('unauthorized', asSentence((error as Error).message))
+  }
 }
 
 /** Runs a context's credential plugin. Its output never enters an error message. */
@@ -48,7 +62,10 @@ export async function runExecPlugin(
     ...Object.fromEntries(exec.env.map(({ name, value }) => [name, value])),
     KUBERNETES_EXEC_INFO: JSON.stringify({ apiVersion: exec.apiVersion, kind: 'ExecCredential', spec }),
   }
-  const program = findExecutable(exec.command, environment) ?? findExecutable(exec.command, env)
+  const program =
+    checkedAgainstKuberc(exec.command, environment) ??
+    findExecutable(exec.command, environment) ??
+    findExecutable(exec.command, env)
   if (!program && isAbsolute(exec.command) && existsSync(exec.command)) throw failure('is not executable.')
   if (!program) throw failure(`was not found. ${exec.installHint}`)
   let child: ChildProcess | undefined

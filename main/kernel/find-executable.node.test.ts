@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findExecutable } from './find-executable.ts'
+import { findExecutable } from './find-executable.node.ts'
 
 const files = ['C:\\sdk é\\gcloud', 'C:\\sdk é\\gcloud.cmd', 'C:\\a\\aws.exe', 'C:\\a\\aws.cmd', 'here\\local.exe']
 const windows = { Path: 'C:\\a;here;;"C:\\sdk é"', PATHEXT: '.EXE;.CMD' }
