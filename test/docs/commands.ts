@@ -17,7 +17,7 @@ type WithoutOwnHelp = 'help' | 'version' | 'kubectl' | 'etcdctl' | 'systemctl' |
 const commands: Record<Exclude<Subcommand, WithoutOwnHelp>, readonly [help: string, more: string]> = {
   serve: [
     serveUsage,
-    `Flags that describe a cluster, such as \`--spec\` and \`--nodes\`, take effect only when the lab is first created. See
+    `Flags that describe a cluster, such as \`--spec\` and \`--nodes\`, apply to a new lab, and are refused if they contradict a stored lab. See
 [labs](labs.md), [spec fields](spec-fields.md) and [downloads](downloads.md).`,
   ],
   lab: [lab, '`orrery lab delete` does not ask for confirmation. See [labs](labs.md) and [saved data](saved-data.md).'],
