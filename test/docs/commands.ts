@@ -20,7 +20,7 @@ const commands: Record<Exclude<Subcommand, WithoutOwnHelp>, readonly [help: stri
     `Flags that describe a cluster, such as \`--spec\` and \`--nodes\`, apply to a new lab, and are refused if they contradict a stored lab. See
 [labs](labs.md), [spec fields](spec-fields.md) and [downloads](downloads.md).`,
   ],
-  lab: [lab, '`orrery lab delete` does not ask for confirmation. See [labs](labs.md) and [saved data](saved-data.md).'],
+  lab: [lab, 'See [labs](labs.md) and [saved data](saved-data.md).'],
   addon: [addon, 'See [add-ons](addons.md), and [their names](catalogue.md#add-ons).'],
   connect: [connect, 'See [real clusters](real-clusters.md).'],
   problems: [problems, ''],

@@ -62,6 +62,7 @@ import * as nodeModules from '../../main/programs/packages/npm/node-modules.ts'
 import * as npm from '../../main/programs/packages/npm/resolve.ts'
 import * as registry from '../../main/programs/servers/registry/storage.ts'
 import * as archive from '../../preload/contract/checkpoints.ts'
+import * as trash from '../../preload/contract/trash.ts'
 import * as opened from '../../preload/contract/files.ts'
 import * as rehearsal from '../../preload/contract/rehearsal.ts'
 import * as replay from '../../preload/contract/replay-file.ts'
@@ -113,6 +114,9 @@ A lab's first number of nodes sets its pod address range, and so how far it can 
 ${growthTable()}
 
 An [exported lab](saved-data.md#export-and-import) may hold ${size(archive.archiveLimits.bytes)} in ${count(archive.archiveLimits.entries)} files and folders, once unpacked. A progress file may have ${size(progressFile.bytesMax)}.
+
+[Recently deleted](saved-data.md#recently-deleted) keeps an entry for ${trash.trashLimits.days} days. It holds ${size(trash.trashLimits.bytes)}, and at most ${trash.trashLimits.diskShare * 100}% of the disk. When it is full,
+Orrery removes the oldest entries, and names them. The newest entry is kept whatever its size.
 
 ### Memory in the desktop app
 
