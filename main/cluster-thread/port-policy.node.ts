@@ -1,62 +1,36 @@
-import { existsSync } from 'node:fs'
-import { join } from 'node:path'
-import { closesPort } from '../../preload/contract/settings.ts'
+import { basename } from 'node:path'
+import { keyFingerprint } from '../api/machinery/secret-fingerprint.ts'
+import { parsePrivateKey } from '../api/machinery/x509/keys.ts'
 import type { PortPolicy } from '../control-plane/apiserver/authn/host-access.ts'
-import { untrustedFile } from './storage-layout.ts'
-import { readPortAccess, updatePortAccess, type PortAccess } from './port-access-file.node.ts'
-import { portSetting, readSettings } from './stored-settings.node.ts'
+import type { RunStart } from '../experiments/replay/recording.ts'
+import type { Kernel } from '../kernel/kernel.ts'
+import { isAnyPrivate, recordGenerated } from './key-provenance.node.ts'
+import { readPortAccess } from './port-access-file.node.ts'
+import type { ThreadOptions } from './thread.ts'
 
-const warning =
-  "The lab's port accepts the cluster's tokens and certificates, so other users of this computer could use one that " +
-  `they know or guess. To refuse them, use "Access from this computer" in Settings, or set "${portSetting}": true in settings.json.`
+/** Reads its files at each question, because another process can trust or export the lab while it runs. */
+export function storedPortPolicy(options: ThreadOptions): PortPolicy {
+  const { home, folder } = options
+  const refusal =
+    "the lab's port refuses this credential, because someone else could know it. It was typed in or comes from a " +
+    `seed, or its key may be in an export or a copy. ${adviceFor(options)}`
+  return (fingerprints) =>
+    isAnyPrivate(home, folder, fingerprints) || readPortAccess(folder) === 'trusted' ? undefined : refusal
+}
 
-/** Reads its files at each question, because another process can change them while the lab runs. */
-export class StoredPortPolicy implements PortPolicy {
-  readonly #folder: string
-  readonly #settingsPath: string
-  readonly #warn: (message: string) => void
-  /** What could not be saved, for example on a full disk. */
-  #unsaved: PortAccess | undefined
-  #hasWarned = false
+function adviceFor({ folder, disks, branch, isLesson }: ThreadOptions): string {
+  const own = "Use the lab's kubeconfig"
+  if (isLesson) return `${own}, or use this credential in a terminal of the lab.`
+  if (branch) return `${own}, or trust the original lab and branch again.`
+  if (disks === undefined) return `${own}, or start the lab with --trust (in startLab, with "trust: true").`
+  return `${own}, or run "orrery lab trust ${basename(folder)}".`
+}
 
-  constructor(folder: string, settingsPath: string, warn: (message: string) => void) {
-    this.#folder = folder
-    this.#settingsPath = settingsPath
-    this.#warn = warn
-  }
-
-  /** Gives a lab its policy at its first start with this file. */
-  initialize(clusterCredentials: boolean): void {
-    if (!readPortAccess(this.#folder) && !this.#isUntrusted())
-      this.#save((access) => (access ? undefined : { clusterCredentials }))
-  }
-
-  acceptsClusterCredentials(): boolean {
-    const access = readPortAccess(this.#folder) ?? this.#unsaved
-    return access?.clusterCredentials === true && !this.#isUntrusted() && !this.#isRefusedBySetting()
-  }
-
-  warnOnce(): void {
-    if (this.#hasWarned || !this.acceptsClusterCredentials()) return
-    this.#hasWarned = true
-    if (readPortAccess(this.#folder)?.warned) return
-    this.#save((access = this.#unsaved) => (access?.clusterCredentials ? { ...access, warned: true } : undefined))
-    this.#warn(warning)
-  }
-
-  #isUntrusted(): boolean {
-    return existsSync(join(this.#folder, untrustedFile))
-  }
-
-  #isRefusedBySetting(): boolean {
-    return closesPort(readSettings(this.#settingsPath).settings)
-  }
-
-  #save(change: (access?: PortAccess) => PortAccess | undefined): void {
-    try {
-      updatePortAccess(this.#folder, change)
-    } catch {
-      this.#unsaved = change(this.#unsaved)
-    }
-  }
+/** Records the keys and tokens that this run generates from the host's entropy. Call once it is live, before boot. */
+export function recordProvenance(kernel: Kernel, options: ThreadOptions, { pki, entropy }: RunStart): void {
+  const record = (fingerprint: string): void => recordGenerated(options.folder, fingerprint)
+  // A new lab's first keys never follow from its seed.
+  if (!options.pki && !options.branch && !options.rehearsal)
+    for (const key of [pki.ca.key, pki.tokenKey]) record(keyFingerprint(parsePrivateKey(key)!))
+  if (entropy) kernel.onGeneratedSecret = record
 }

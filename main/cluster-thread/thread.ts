@@ -41,8 +41,10 @@ export interface ThreadOptions {
   readonly isLoopbackOpen?: boolean
   /** The lab is a rehearsal's replay or a branch of one: it is untrusted too, and its cluster's keys are not secret. */
   readonly isReplay?: boolean
-  /** The user's settings, for the port's policy. If absent, the port accepts only the lab's own credentials. */
-  readonly settingsPath?: string
+  /** The lab holds a lesson or an exam task, and so cannot be trusted. */
+  readonly isLesson?: boolean
+  /** The folder of all labs, which lists the keys that have left them. */
+  readonly home: string
   /** The API server's port on 127.0.0.1. 0 means any free port. */
   readonly port: number
   /** The lab's folder. */
@@ -66,7 +68,7 @@ export interface ThreadOptions {
   readonly memories?: SlotAccess | undefined
   /** Virtual ms per wall ms. 0 means unlimited. */
   readonly speed: number
-  /** Certificates and keys, kept with the lab so that a kubeconfig stays valid over restarts. */
+  /** The cluster's certificates and keys. Absent at its first start. */
   readonly pki?: Pki
   /** Set to 1 once the thread has stopped, for a host that cannot wait for a message. */
   readonly stoppedFlag: Int32Array

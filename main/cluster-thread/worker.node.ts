@@ -12,12 +12,17 @@ import { assistantService } from '../experiments/assistant/service.node.ts'
 import { Cluster } from '../cluster/cluster.ts'
 import { shutdownGraceMs } from '../cluster/shutdown.ts'
 import { withConsoleServices } from '../cluster/console/console-services.ts'
-import { httpsTransport, openHostSockets, publishPort, type HostSockets } from './listeners/host-sockets.node.ts'
+import {
+  httpsTransport,
+  openHostSockets,
+  publishPort,
+  recordProvenance,
+  storedPortPolicy,
+  type HostSockets,
+} from './listeners/host-sockets.node.ts'
 import { withheldPort, type PublishPort } from '../node-commands/clients/listening.ts'
 import { imageCatalogue } from '../cluster/spec/image-catalogue.ts'
 import { hasExplicitSeed } from '../cluster/spec/seed.ts'
-import { StoredPortPolicy } from './port-policy.node.ts'
-import { isStoredSinceVersion3 } from '../cluster/nodes/migrate-files.ts'
 import type { FromThread, ThreadOptions, ToReplay, ToThread } from './thread.ts'
 import { renewKeyPairs, renewNodeCertificates } from '../cluster/startup/renew-certificates.ts'
 import type { RunStart } from '../experiments/replay/recording.ts'
@@ -105,8 +110,6 @@ async function run(): Promise<void> {
   const publish: PublishPort = (machine, to) =>
     branch?.isSealed ? { port: Promise.resolve(withheldPort), close: () => {} } : publishPort(cluster, machine, to)
   const outbound = outsideCalls(post, gatedTransport(outside.perform, stored), options.isLoopbackOpen === true)
-  const { folder, settingsPath } = options
-  const portPolicy = settingsPath === undefined ? undefined : new StoredPortPolicy(folder, settingsPath, warn)
   const cluster: Cluster = new Cluster({
     spec: options.spec,
     host: options.memories ? countingHost(options.memories) : nodeHost,
@@ -119,7 +122,7 @@ async function run(): Promise<void> {
     verifyRequest: requestSignatureProblem,
     caCertificate: pki.ca.certificate,
     keyPairs: pki,
-    portPolicy,
+    portPolicy: storedPortPolicy(options),
     images: imageCatalogue,
     unknownImages: options.unknownImages,
     publishPort: branch?.deferring(publish) ?? publish,
@@ -131,8 +134,6 @@ async function run(): Promise<void> {
     warn: branch ? undefined : warn,
     ...recording.clusterOptions,
   })
-  // Release 0.5.0 kept the port closed, so the user of its lab may have relied on that.
-  if (!branch) portPolicy?.initialize(!isFromRelease05(cluster))
   recording.follow(cluster)
   const assist = assistantService(cluster, () => (branch?.isSealed ? (ms) => cluster.stepDuration(ms) : undefined))
   reportFaults(cluster, post)
@@ -160,11 +161,9 @@ async function run(): Promise<void> {
     clock?.save(cluster.kernel.now())
     await stored.settle()
   }
-  // Anyone can compute a replay's keys from its seed, so its sockets get keys of their own.
-  const socketPki = options.isReplay ? createPki({ now: Date.now() }) : pki
   let sockets: HostSockets | undefined
   try {
-    if (!branch?.isSealed) sockets = await openHostSockets(cluster, socketPki, options.port, options.isReplay)
+    if (!branch?.isSealed) sockets = await openHostSockets(cluster, options)
   } catch (error) {
     const inUse =
       (error as NodeJS.ErrnoException).code === 'EADDRINUSE' || (error as NodeJS.ErrnoException).code === 'EACCES'
@@ -201,6 +200,7 @@ async function run(): Promise<void> {
     }
   }
   recording.goLive()
+  recordProvenance(cluster.kernel, options, start)
   cluster.pacer.beforeAdvance((time) => clock?.reserve(time, clockMarginMs * Math.min(cluster.pacer.speed, 30)))
   if (branch) branch.goLive(cluster)
   else if (rehearsal) cluster.pacer.startPaused()
@@ -242,12 +242,6 @@ function newRun({ pki, folder, spec, continuesTime }: ThreadOptions): RunStart {
     revisionFloor: readRevisionFloor(folder),
     entropy: isRestart || !hasExplicitSeed(spec) ? { key: newEntropyKey(), isRestart } : undefined,
   }
-}
-
-/** Of a lab without a port policy, which later releases write at its first start. */
-function isFromRelease05({ nodes }: Cluster): boolean {
-  const [first] = nodes.values()
-  return first !== undefined && isStoredSinceVersion3(first.machine)
 }
 
 function boot(cluster: Cluster): void {

@@ -342,7 +342,7 @@ export class Cluster {
       return
     }
     const url = `https://${server.address}:${server.port}`
-    const token = randomToken(this.kernel.random.stream('kubeadm/token').secure)
+    const token = randomToken(this.kernel, this.kernel.random.stream('kubeadm/token').secure)
     const joining = [...this.nodes.values()].some((node) => node.joins)
     const templates = preJoinTemplates(this.options)
     const join = (nodes: Iterable<ClusterNode>): void => {

@@ -45,6 +45,8 @@ export class Kernel {
   /** The limits of the simulation that this run has met. */
   readonly notes = new NoteLog(() => this.#now)
   beforeEvent: (() => void) | undefined
+  /** Is told the fingerprint of each signing key or token that a program draws at random. It must change nothing. */
+  onGeneratedSecret: ((fingerprint: string) => void) | undefined
   readonly #host: Host
   readonly #queue = new EventQueue()
   readonly #instantQueue = new InstantQueue()

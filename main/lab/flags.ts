@@ -39,6 +39,7 @@ export interface ServeFlags {
   readonly ephemeral: boolean
   readonly safe: boolean
   readonly allowsAssistant: boolean
+  readonly trustsPort: boolean
   readonly lab: string
   readonly spec: LabSpec
   /** A flag or a file says what to open. */
@@ -94,6 +95,7 @@ ${downloadFlagsUsage}
                        an image outside the catalogue that cannot be downloaded: fail and offer remedies (default),
                        run a placeholder, or fail as a missing image does and never download
   --allow-assistant    with --headless: let "orrery mcp" read this lab and try commands on a copy
+  --trust              with --ephemeral: the port also accepts credentials that others could know, such as a token file's
   --replay FILE        also open a rehearsal's replay file in the window
   --no-open            do not open a browser
   --self-test          start no lab of yours: test Orrery on this computer, and print a report
@@ -114,6 +116,7 @@ export async function parseServeFlags(argv: readonly string[], workingFolder = '
         ephemeral: { type: 'boolean' },
         safe: { type: 'boolean' },
         'allow-assistant': { type: 'boolean' },
+        trust: { type: 'boolean' },
         resume: { type: 'boolean' },
         lab: { type: 'string' },
         spec: { type: 'string' },
@@ -161,6 +164,8 @@ export async function parseServeFlags(argv: readonly string[], workingFolder = '
   const files = [replay ?? [], positionals].flat().map((given) => existingPath(given, workingFolder))
   if (values.headless && files.length > 0)
     throw new UsageError('a file opens in the window, so it cannot be used with --headless')
+  if (values.trust && !values.ephemeral)
+    throw new UsageError(`--trust needs --ephemeral; for a stored lab, run "orrery lab trust ${lab}"`)
   if (values['allow-assistant'] && !values.headless)
     throw new UsageError('--allow-assistant needs --headless; with a window, allow an assistant in Settings')
   const wanted = withContainerRuntime(
@@ -173,6 +178,7 @@ export async function parseServeFlags(argv: readonly string[], workingFolder = '
     ephemeral: values.ephemeral === true,
     lab,
     safe: values.safe === true,
+    trustsPort: values.trust === true,
     allowsAssistant: values['allow-assistant'] === true,
     namesLab: describesCluster || files.length > 0 || ['lab', 'ephemeral', 'safe'].some((name) => name in values),
     spec: wanted,
@@ -217,6 +223,7 @@ export function labOptionsOf(flags: ServeFlags, host: LabOptions['host'], launch
     // An assistant reads the history, as a window does.
     headless: flags.headless && !flags.allowsAssistant,
     allowsAssistant: flags.allowsAssistant,
+    trustsPort: flags.trustsPort,
     unknownImages: flags.unknownImages,
     port: flags.port,
     speed: flags.speed,

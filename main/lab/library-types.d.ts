@@ -18,6 +18,8 @@ export interface StartLabOptions {
   readonly unknownImages?: 'ask' | 'placeholder' | 'fail'
   /** Add-ons that are available when the lab resolves, such as `'ingress'`. */
   readonly addons?: readonly string[]
+  /** The API's port also accepts credentials that others could know, such as those of a token file or of OIDC. */
+  readonly trust?: boolean
 }
 
 export interface BranchOptions {

@@ -23,6 +23,7 @@ const optionNames = [
   'mirrors',
   'unknownImages',
   'addons',
+  'trust',
 ]
 const advanceMsMax = 24 * 3_600_000
 

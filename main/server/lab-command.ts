@@ -28,7 +28,7 @@ Checkpoints, of a running or stopped lab:
   orrery lab export NAME FILE [--checkpoint CHECKPOINT] [--force]
   orrery lab import NAME FILE [--trust]
   orrery lab trust NAME            lets an imported lab's webhooks reach outside the lab, and a lab's port
-                                   accept the tokens and certificates that are set up in its cluster
+                                   accept credentials that others could know, such as a tutorial's token
 
 Flags of create (see "orrery serve --help"):
   --spec FILE|standard|single|ha|bare|empty   --nodes N   --cloud   --dual-stack   --container-runtime NAME   --seed N

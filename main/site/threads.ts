@@ -12,5 +12,5 @@ export function pathsUsedBy(thread: string, message: unknown): readonly string[]
   const options = message as ThreadOptions | ToReplay | ToThread
   if (thread !== 'worker' || 'type' in options) return []
   const recording = Object.values(options.branch?.plan.files ?? {}).map(({ path }) => path)
-  return [options.folder, options.settingsPath ?? [], recording].flat()
+  return [options.folder, recording].flat()
 }

@@ -61,8 +61,8 @@ export interface LabSummary {
   readonly usedBy?: number
   /** Imported, and not yet allowed to call webhooks outside the simulation. */
   readonly untrusted?: boolean
-  /** Its port accepts only the lab's own credentials until it is trusted, as in the release that made it. */
-  readonly portClosed?: boolean
+  /** The user has trusted it, so its port also accepts credentials that others could know. */
+  readonly trusted?: boolean
   /** Why its files cannot be read. */
   readonly error?: string
   readonly cluster?: {

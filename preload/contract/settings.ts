@@ -19,8 +19,6 @@ export interface Settings {
   readonly allowedDownloads?: readonly string[]
   /** Origins that the API servers of labs may always send data to. */
   readonly allowedCalls?: readonly string[]
-  /** Every lab's port refuses tokens and certificates that the lab's own keys did not sign. */
-  readonly labCredentialsOnly?: boolean
   /** What the user's AI assistant may do. Read it with `assistantAccess`. */
   readonly assistant?: 'off' | 'read' | 'try'
   /** The denied calls that Problems leaves out, each with its lab's name. */
@@ -43,9 +41,6 @@ export const expectedDenialEntry = (lab: string, denial: string): string => `${l
 
 export const isListName = (key: string): key is ListName =>
   key === 'allowedDownloads' || key === 'allowedCalls' || key === 'expectedDenials'
-
-/** Any value but false closes it, so that a mistake leaves the port closed. */
-export const closesPort = (settings: Settings): boolean => (settings.labCredentialsOnly ?? false) !== false
 
 export function changedSettings(settings: Settings, change: SettingsChange): Settings {
   return merged(settings, change, (key, old, value) => {

@@ -536,7 +536,6 @@ export const layers: readonly Layer[] = [
       'main/cluster-thread/storage-layout.ts',
       'main/cluster-thread/key-provenance.node.ts',
       'main/cluster-thread/port-access-file.node.ts',
-      'main/cluster-thread/stored-settings.node.ts',
       'main/cluster/console/console-services.ts',
       'main/cluster/console/console-sessions.ts',
       'main/cluster/console/headless-cluster.node.ts',

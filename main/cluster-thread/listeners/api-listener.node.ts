@@ -1,8 +1,9 @@
 import { listenHttps } from '../../control-plane/apiserver/listener/listener.node.ts'
-import { kubeconfigText, type Pki } from '../../control-plane/apiserver/pki/pki.node.ts'
+import { kubeconfigText } from '../../control-plane/apiserver/pki/pki.node.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import { nodeAuthorityFiles } from '../../cluster/nodes/components/node-authority.ts'
 import { crossCertificate } from './cross-certificate.ts'
+import type { PortKeys } from './port-keys.node.ts'
 
 /** The API server's HTTPS listener on a real socket. */
 export interface ApiListener {
@@ -14,7 +15,7 @@ export interface ApiListener {
 /** Opens the HTTPS endpoint on 127.0.0.1. Rejects if the port cannot be bound. */
 export async function openApiListener(
   cluster: Cluster,
-  pki: Pki,
+  pki: PortKeys,
   port: number,
   requireCertificate = false,
 ): Promise<ApiListener> {
@@ -22,6 +23,7 @@ export async function openApiListener(
     handler: cluster.apiServers.handler,
     tls: { key: pki.server.key, cert: pki.server.certificate, ca: pki.ca.certificate },
     intermediates: crossCertificates(cluster, pki.ca.certificate),
+    otherAuthority: requireCertificate ? undefined : cluster.options.caCertificate,
     requireCertificate,
     port,
     gate: cluster.options.outputGate,
@@ -40,16 +42,18 @@ export async function openApiListener(
   }
 }
 
-/** Lets a kubeconfig from the cluster verify the listener, after `kubeadm init` has replaced the cluster's CA. */
-function crossCertificates({ machines, options }: Cluster, labCa: string): () => string {
+/** Lets a client verify the listener with the cluster's CA: the lab's first, or the one that `kubeadm init` made. */
+function crossCertificates({ machines, options }: Cluster, portCa: string): () => string {
   const name = options.spec.machines.find(({ role }) => role === 'control-plane')?.name ?? ''
+  const first = options.keyPairs.ca
+  const byFirst = crossCertificate(portCa, first)
   let last = { source: '', signed: '' }
   return () => {
     const machine = machines.get(name)
-    if (!machine) return ''
-    const clusterCa = nodeAuthorityFiles(machine)
-    const source = clusterCa.certificate + clusterCa.key
-    if (source !== last.source) last = { source, signed: crossCertificate(labCa, clusterCa) }
-    return last.signed !== '' && options.portPolicy?.acceptsClusterCredentials() ? last.signed : ''
+    const current = machine && nodeAuthorityFiles(machine)
+    if (!current || current.certificate.trim() === first.certificate.trim()) return byFirst
+    const source = current.certificate + current.key
+    if (source !== last.source) last = { source, signed: crossCertificate(portCa, current) }
+    return last.signed + byFirst
   }
 }

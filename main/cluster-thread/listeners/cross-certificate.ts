@@ -5,12 +5,12 @@ import { sha256Bytes } from '../../api/machinery/sha256.ts'
 import { readAuthority } from '../../node-commands/kubeadm/certificates.ts'
 
 /**
- * Signs the lab's CA with the cluster's, so that one serving certificate verifies against either. Returns '' if they
+ * Signs the port's CA with the cluster's, so that one serving certificate verifies against either. Returns '' if they
  * are the same, or the cluster's has no key.
  */
-export function crossCertificate(labCa: string, clusterCa: CertificateFiles): string {
-  const [subject] = certificatesOf(labCa)
-  if (!subject || labCa.trim() === clusterCa.certificate.trim()) return ''
+export function crossCertificate(portCa: string, clusterCa: CertificateFiles): string {
+  const [subject] = certificatesOf(portCa)
+  if (!subject || portCa.trim() === clusterCa.certificate.trim()) return ''
   const issuer = readAuthority(clusterCa)
   if (!issuer) return ''
   const { subjectKeyId } = issuer.certificate

@@ -1,7 +1,7 @@
 import { listenEtcd, type EtcdListener } from '../../control-plane/etcd/grpc/listener.node.ts'
-import type { Pki } from '../../control-plane/apiserver/pki/pki.node.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import { externalEtcdClient } from '../../cluster/external-input/etcd-client.ts'
+import type { PortKeys } from './port-keys.node.ts'
 
 /** The endpoint and credentials (PEM) for reaching the cluster's etcd from the host. */
 export interface EtcdAccess {
@@ -18,8 +18,8 @@ export interface EtcdEndpoints {
   close(): void
 }
 
-/** Opens etcd's gRPC endpoint on 127.0.0.1, for etcdctl. Only cluster administrators are admitted. */
-export async function openEtcdEndpoints(cluster: Cluster, pki: Pki): Promise<EtcdEndpoints> {
+/** Opens etcd's gRPC endpoint on 127.0.0.1, for etcdctl. Only the certificate of the lab's kubeconfig is admitted. */
+export async function openEtcdEndpoints(cluster: Cluster, pki: PortKeys): Promise<EtcdEndpoints> {
   const listen = (member?: string): Promise<EtcdListener> =>
     listenEtcd({
       client: () => externalEtcdClient(cluster)(member),

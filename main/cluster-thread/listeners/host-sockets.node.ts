@@ -1,12 +1,14 @@
 /** All of a cluster's real sockets. A host without any replaces this module. */
 import type { Cluster } from '../../cluster/cluster.ts'
 import { openConsole } from '../../cluster/console/console.node.ts'
-import type { Pki } from '../../control-plane/apiserver/pki/pki.node.ts'
+import type { ThreadOptions } from '../thread.ts'
 import { openApiListener } from './api-listener.node.ts'
 import type { EtcdAccess, EtcdEndpoints } from './etcd-listener.node.ts'
 import { openPortForwarders } from './port-forwarders.node.ts'
+import { loadPortKeys } from './port-keys.node.ts'
 
 export { httpsTransport } from '../../control-plane/apiserver/outbound/https.node.ts'
+export { recordProvenance, storedPortPolicy } from '../port-policy.node.ts'
 export { publishPort } from './port-forwarder.node.ts'
 
 /** How the host's programs reach the cluster. */
@@ -24,13 +26,10 @@ export interface HostSockets {
 }
 
 /** Rejects if the API server's port cannot be bound. */
-export async function openHostSockets(
-  cluster: Cluster,
-  pki: Pki,
-  port: number,
-  requireCertificate?: boolean,
-): Promise<HostSockets | undefined> {
-  const api = await openApiListener(cluster, pki, port, requireCertificate)
+export async function openHostSockets(cluster: Cluster, options: ThreadOptions): Promise<HostSockets | undefined> {
+  const pki = loadPortKeys(options)
+  // Anyone can compute a replay's keys from its seed, so no other credential could be admitted.
+  const api = await openApiListener(cluster, pki, options.port, options.isReplay)
   const console = await openConsole(cluster)
   const forwarders = openPortForwarders(cluster, (line) => process.stderr.write(`orrery: ${line}\n`))
   let etcd: EtcdEndpoints | undefined

@@ -49,12 +49,6 @@ export function migrateIgnoredSettings(machine: Machine, cluster: ClusterSpec, s
   }
 }
 
-/** Whether the node's stored files were first written by Orrery 0.5 or later. */
-export function isStoredSinceVersion3(machine: Machine): boolean {
-  const { files, kept } = runtimeState(machine)
-  return (kept.restoredVersion ?? 0) >= 3 && !inodeAt(files.root, leniencyMarkers['0.5'].slice(1))
-}
-
 /**
  * Format 1 could save kubelet.conf without the client certificate it refers to. Removing it makes the node get new
  * credentials, as at its first boot.

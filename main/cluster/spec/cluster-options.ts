@@ -36,7 +36,7 @@ export interface ClusterOptions {
   readonly keyPairs: Readonly<
     Record<'ca' | 'server' | 'admin', { readonly certificate: string; readonly key: string }>
   > & { /** The key (PEM) that signs service account tokens. */ readonly tokenKey?: string }
-  /** If absent, the lab's port accepts only the lab's own credentials. */
+  /** If absent, the lab's port admits every credential that the API server accepts. */
   readonly portPolicy?: PortPolicy
   readonly images: CatalogueData
   /** Default `fail`. */

@@ -172,8 +172,6 @@ export function kubeApiserver(options: ApiServerOptions): (process: Process) => 
       issuer,
       settings: configuration.authentication,
     })
-    // A token file is often copied from a tutorial, so the user is told before anyone uses it.
-    if (configuration.authentication.staticTokens.size > 0) options.portPolicy?.warnOnce()
     const authorization = authorizers({ ...access, settings: configuration.authorization })
     const services = createServiceAllocator(process, storage, resources, own, settings)
     const repair = new AllocationRepair(process, services, resources.storeOf('', 'services').cache)
@@ -233,7 +231,9 @@ export function kubeApiserver(options: ApiServerOptions): (process: Process) => 
         resources,
         readings: process.machine.kernel.readings,
         labTokens: options.labTokens ?? options.tokens,
-        identify: (chain) => identifyClient(process, chain, options.clientAuthority),
+        tokens: options.tokens,
+        clientAuthority: options.clientAuthority ?? '',
+        now: () => process.clock.now(),
         policy: options.portPolicy,
         isHandBuilt: options.isHandBuilt,
       }),

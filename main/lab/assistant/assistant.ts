@@ -2,6 +2,7 @@ import { Validator } from '@cfworker/json-schema'
 import { assistantAccess } from '../../../preload/contract/assistant.ts'
 import { trialLimits } from '../../../preload/contract/fixes.ts'
 import type { LessonState } from '../../../preload/contract/lessons.ts'
+import { markKeysCopied } from '../../cluster-thread/key-provenance.node.ts'
 import { shortened, type AssistantBridge } from '../../experiments/assistant/bridge.ts'
 import { currentMoment } from '../branches/branch.ts'
 import type { TrailKeeper } from '../branches/trail-keeper.ts'
@@ -150,7 +151,12 @@ export class Assistant {
     // Its answer has the commands' stories.
     const options = { trails, isSealed: true, headless: false }
     const run = async (signal: AbortSignal): Promise<string> =>
-      inHiddenBranch(lab, await currentMoment(lab), { ...options, signal }, (_, branch) => work(this.#reader(branch)))
+      inHiddenBranch(lab, await currentMoment(lab), { ...options, signal }, (_, branch) => {
+        // The assistant can read the copy's keys, including those that its commands generate.
+        const markCopied = (): void => markKeysCopied(branch.folder, lab.options.home)
+        markCopied()
+        return work(this.#reader(branch)).finally(markCopied)
+      })
     const trial = this.#trials.then(() => orRefusal(cancelled, trialLimits.wallMs, run))
     this.#trials = trial
     const result = await trial

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { inheritProvenance } from '../../cluster-thread/key-provenance.node.ts'
 import { copyPortAccess } from '../../cluster-thread/port-access-file.node.ts'
 import { untrustedFile } from '../../cluster-thread/storage-layout.ts'
 import { Lab } from '../lifecycle/lab.ts'
@@ -40,6 +41,7 @@ export function labLike(original: Lab, { name, lesson, headless }: BranchIdentit
 export function inheritPermissions(branch: Lab, original: Lab): void {
   if (existsSync(join(original.folder, untrustedFile))) writePrivate(join(branch.folder, untrustedFile), '')
   copyPortAccess(original.folder, branch.folder)
+  inheritProvenance(original.folder, branch.folder)
   branch.gate.inherit(original.gate)
 }
 

@@ -2,10 +2,10 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { readPortAccess, updatePortAccess } from '../../cluster-thread/port-access-file.node.ts'
+import { readPortAccess, trustPort } from '../../cluster-thread/port-access-file.node.ts'
 import { fileWarnings } from './file-warnings.ts'
 
-test.each(['{"clusterCredentials": true,}', '{"clusterCredentials": "true"}', '[]', 'null', ''])(
+test.each(['{"trusted": true,}', '{"trusted": "true"}', '[]', 'null', ''])(
   'a port-access.json of %j closes the port, says so, and is kept when it is replaced',
   (text) => {
     const home = mkdtempSync(join(tmpdir(), 'orrery-file-warnings-'))
@@ -14,11 +14,11 @@ test.each(['{"clusterCredentials": true,}', '{"clusterCredentials": "true"}', '[
     const files = { settingsPath: join(home, 'settings.json'), folder, labName: 'a' }
     mkdirSync(folder)
     writeFileSync(join(folder, 'port-access.json'), text)
-    expect(readPortAccess(folder)?.clusterCredentials).toBe(false)
+    expect(readPortAccess(folder)).toBe('damaged')
     expect(fileWarnings(files)).toEqual([expect.stringMatching(/access.json is damaged.*closed.*orrery lab trust a"/)])
-    updatePortAccess(folder, (access) => ({ ...access, clusterCredentials: true }))
+    trustPort(folder)
     expect(fileWarnings(files)).toEqual([])
     const contents = readdirSync(folder).map((name) => readFileSync(join(folder, name), 'utf8'))
-    expect(contents).toEqual(['{"clusterCredentials":true}\n', text])
+    expect(contents).toEqual(['{"trusted":true}\n', text])
   },
 )

@@ -13,8 +13,8 @@ export interface EditableFiles {
 /** What is wrong with them now. */
 export function fileWarnings({ settingsPath, folder, labName }: EditableFiles): string[] {
   const remedy = labName ? `repair it, or run "orrery lab trust ${labName}" to open the port` : 'repair it'
-  const port = `${portAccessPathIn(folder)} is damaged, so the port is closed to the cluster's credentials; ${remedy}`
-  return [settingsWarning(settingsPath) ?? [], readPortAccess(folder)?.isDamaged ? port : []].flat()
+  const port = `${portAccessPathIn(folder)} is damaged, so the port is closed to credentials that others could know; ${remedy}`
+  return [settingsWarning(settingsPath) ?? [], readPortAccess(folder) === 'damaged' ? port : []].flat()
 }
 
 /** Polls, because a file may be missing, replaced or a link. Returns the function that stops it. */

@@ -5,6 +5,7 @@ import type { Worker } from 'node:worker_threads'
 import type { ConsoleBridge } from '../../cluster/console/console-services.ts'
 import type { ClusterSpec } from '../../cluster/spec/spec.ts'
 import { versionOfSpec } from '../../cluster/spec/version-spec.ts'
+import { trustPort } from '../../cluster-thread/port-access-file.node.ts'
 import { recordingFolder, untrustedFile } from '../../cluster-thread/storage-layout.ts'
 import type { FromThread, RehearsalStart, ReplayTarget, ThreadOptions, ToThread } from '../../cluster-thread/thread.ts'
 import { bridgeOver, type Bridge } from '../../../preload/contract/bridge.ts'
@@ -71,6 +72,8 @@ export interface LabOptions {
   readonly exam?: boolean
   /** No window will show it or its branches, so they keep no history. */
   readonly headless?: boolean
+  /** `--trust`: an ephemeral lab's port accepts every credential that its cluster does. */
+  readonly trustsPort?: boolean
   /** `--allow-assistant`. */
   readonly allowsAssistant?: boolean
   readonly host: LabState['host']
@@ -245,6 +248,7 @@ export class Lab {
     this.acquire()
     const warning = this.#inFolder(() => prepareFolder(this.folder))
     if (warning) this.warn(warning)
+    if (this.options.trustsPort) this.#inFolder(() => trustPort(this.folder))
     if (this.options.exam) this.#inFolder(() => mkdirSync(this.workspace, { recursive: true }))
     else this.#inFolder(() => addSamples(this.folder, this.options.product))
   }
@@ -293,7 +297,8 @@ export class Lab {
       isLoopbackOpen: this.gate.isLoopbackOpen(),
       exam: this.options.exam,
       headless: this.options.headless,
-      settingsPath: this.#settingsPath,
+      isLesson: this.options.lesson,
+      home: this.options.home,
       continuesTime: this.options.keptIn !== undefined,
       isReplay: this.options.replay,
       port: this.options.port !== 0 || !reusePort ? this.options.port : (kept?.port ?? 0),

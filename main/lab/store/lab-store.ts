@@ -5,7 +5,7 @@ import { removePath, renamePath } from '../../kernel/busy-files.node.ts'
 import type { LabSummary } from '../../../preload/contract/lab.ts'
 import type { ClusterSpec } from '../../cluster/spec/spec.ts'
 import { markKeysCopied } from '../../cluster-thread/key-provenance.node.ts'
-import { readPortAccess, updatePortAccess } from '../../cluster-thread/port-access-file.node.ts'
+import { readPortAccess, trustPort } from '../../cluster-thread/port-access-file.node.ts'
 import { portKeysFile, recordingFolder, untrustedFile } from '../../cluster-thread/storage-layout.ts'
 import { labNameProblem } from '../host/paths.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
@@ -108,10 +108,10 @@ export class LabStore {
     })
   }
 
-  /** Allows outside calls, and the cluster's credentials at the port. Needs no lock: a running lab checks each time. */
+  /** Allows outside calls, and every credential at the port. Needs no lock: a running lab checks each time. */
   async trust(name: string): Promise<void> {
     const folder = this.folderOf(name)
-    updatePortAccess(folder, (access) => ({ ...access, clusterCredentials: true }))
+    trustPort(folder)
     await rm(join(folder, untrustedFile), { force: true })
   }
 
@@ -168,11 +168,11 @@ export class LabStore {
   #summary(name: string): LabSummary {
     const usedBy = lockHolder(this.#home, name)
     const untrusted = existsSync(join(this.#folder(name), untrustedFile))
-    const portClosed = readPortAccess(this.#folder(name))?.clusterCredentials === false
+    const trusted = readPortAccess(this.#folder(name)) === 'trusted'
     const base = {
       name,
       ...(untrusted && { untrusted }),
-      ...(portClosed && { portClosed }),
+      ...(trusted && { trusted }),
       ...(usedBy !== undefined && { usedBy }),
     }
     try {

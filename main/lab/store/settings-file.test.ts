@@ -62,21 +62,10 @@ test("a save keeps another process's changes, removals and entries", () => {
   expect(one.get()).toEqual(two.get())
 })
 
-test.each([
-  ['a stray comma', Buffer.from('{"labCredentialsOnly": true,}')],
-  ['a list', Buffer.from('[{"labCredentialsOnly": true}]')],
-  ['UTF-16 without a mark', Buffer.from('{"labCredentialsOnly": true}', 'utf16le')],
-])('%s keeps the port closed after a save, and the warnings say so', (_, bytes) => {
-  const warnings: string[] = []
-  const file = new SettingsFile(path, (message) => warnings.push(message))
-  file.set({ labCredentialsOnly: false })
-  writeFileSync(path, bytes)
-  expect(settingsWarning(path)).toContain('except that the port stays closed')
-  expect(new SettingsFile(path).get()).toEqual({ labCredentialsOnly: true })
-  file.set({ welcomed: true })
-  expect(JSON.parse(readFileSync(path, 'utf8'))).toEqual({ labCredentialsOnly: true, welcomed: true })
-  expect(readFileSync(/moved to (.*)\).*the port stays closed/.exec(warnings[0]!)![1]!)).toEqual(bytes)
-  expect(file.set({ labCredentialsOnly: false }).labCredentialsOnly).toBe(false)
+test('a file with a setting of an earlier release opens', () => {
+  writeFileSync(path, '{"labCredentialsOnly": true, "theme": "dark"}')
+  expect(settingsWarning(path)).toBeUndefined()
+  expect(new SettingsFile(path).set({ welcomed: true })).toMatchObject({ theme: 'dark', welcomed: true })
 })
 
 test('a file that is damaged while Orrery runs gets its settings back, but not its permissions', () => {
@@ -86,7 +75,7 @@ test('a file that is damaged while Orrery runs gets its settings back, but not i
   expect(file.set({ speed: 2 })).toEqual({ theme: 'dark', speed: 2 })
 })
 
-test('a file that cannot be read at all closes the port', () => {
+test('a file that cannot be read at all gives a warning', () => {
   mkdirSync(path, { recursive: true })
-  expect(settingsWarning(path)).toMatch(/cannot be read \(EISDIR.*the port stays closed/)
+  expect(settingsWarning(path)).toMatch(/cannot be read \(EISDIR.*the default settings apply/)
 })

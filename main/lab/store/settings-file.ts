@@ -1,13 +1,18 @@
 import { join } from 'node:path'
-import { changedSettings, closesPort, isListName, type Settings } from '../../../preload/contract/settings.ts'
-import { parseSettings, portSetting, readSettings } from '../../cluster-thread/stored-settings.node.ts'
-import { updateSharedFile } from '../../kernel/shared-file.node.ts'
-import { decodeTextStrictly } from '../../kernel/text-file.ts'
+import { changedSettings, isListName, type Settings } from '../../../preload/contract/settings.ts'
+import { isObject } from '../../api/machinery/json-value.ts'
+import { readSharedFile, updateSharedFile } from '../../kernel/shared-file.node.ts'
+import { decodeText, decodeTextStrictly } from '../../kernel/text-file.ts'
 
 const bytesMax = 64 * 1024
-const portStaysClosed = "the port stays closed to the cluster's credentials"
 
 type Changes = Readonly<Record<string, unknown>>
+
+interface StoredSettings {
+  readonly settings: Settings
+  /** Why the file cannot be used. It quotes nothing, because the file may hold secrets. */
+  readonly problem?: string
+}
 
 export const settingsPathIn = (home: string): string => join(home, 'settings.json')
 
@@ -52,10 +57,7 @@ export class SettingsFile {
       const { settings, problem } = parseSettings(this.#path, bytes)
       // The damage may come from an edit that took a permission back.
       const saved = problem
-        ? {
-            ...changedSettings(this.#lastSound, { allowedDownloads: null, allowedCalls: null, assistant: null }),
-            ...settings,
-          }
+        ? changedSettings(this.#lastSound, { allowedDownloads: null, allowedCalls: null, assistant: null })
         : settings
       result = changedSettings(saved, changesTo(saved))
       const text = `${JSON.stringify(result, null, 2)}\n`
@@ -66,10 +68,7 @@ export class SettingsFile {
       return text
     })
     this.#report((this.#lastSound = result))
-    if (aside) {
-      const port = closesPort(result) ? `; ${portStaysClosed}, because "${portSetting}" is set` : ''
-      this.#warn?.(`the settings file was damaged or not UTF-8 (moved to ${aside}), and a new one was saved${port}`)
-    }
+    if (aside) this.#warn?.(`the settings file was damaged or not UTF-8 (moved to ${aside}), and a new one was saved`)
     return result
   }
 
@@ -86,9 +85,27 @@ export class SettingsFile {
 
 /** For a file that exists and cannot be used. */
 export function settingsWarning(path: string): string | undefined {
-  const { settings, problem } = readSettings(path)
-  const port = closesPort(settings) ? `, except that ${portStaysClosed}` : ''
-  return problem && `${problem}, so the default settings apply${port}; repair or delete it`
+  const { problem } = readSettings(path)
+  return problem && `${problem}, so the default settings apply; repair or delete it`
+}
+
+function readSettings(path: string): StoredSettings {
+  try {
+    return parseSettings(path, readSharedFile(path))
+  } catch (error) {
+    return { settings: {}, problem: (error as Error).message }
+  }
+}
+
+function parseSettings(path: string, bytes: Uint8Array | undefined): StoredSettings {
+  if (!bytes) return { settings: {} }
+  try {
+    const value: unknown = JSON.parse(decodeText(bytes))
+    if (isObject(value)) return { settings: value }
+  } catch {
+    // Reported below.
+  }
+  return { settings: {}, problem: `${path} cannot be read as a JSON object` }
 }
 
 function listEdit(before: readonly string[], after: readonly string[]): Changes {

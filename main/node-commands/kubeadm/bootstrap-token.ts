@@ -1,5 +1,7 @@
 import type { Secret } from '../../api/generated/types.ts'
+import { tokenFingerprint } from '../../api/machinery/secret-fingerprint.ts'
 import { formatTime } from '../../api/machinery/time.ts'
+import type { Kernel } from '../../kernel/kernel.ts'
 
 /** A bootstrap token (`id.secret`), with which nodes join. */
 export interface BootstrapToken {
@@ -18,10 +20,15 @@ export const tokenPattern = /^([a-z0-9]{6})\.([a-z0-9]{16})$/
 
 const alphabet = '0123456789abcdefghijklmnopqrstuvwxyz'
 
-export function randomToken(random: { below(bound: number): number }): Pick<BootstrapToken, 'id' | 'secret'> {
+export function randomToken(
+  kernel: Kernel,
+  random: { below(bound: number): number },
+): Pick<BootstrapToken, 'id' | 'secret'> {
   const text = (length: number): string =>
     Array.from({ length }, () => alphabet[random.below(alphabet.length)]).join('')
-  return { id: text(6), secret: text(16) }
+  const token = { id: text(6), secret: text(16) }
+  kernel.onGeneratedSecret?.(tokenFingerprint(tokenText(token)))
+  return token
 }
 
 export const tokenText = ({ id, secret }: Pick<BootstrapToken, 'id' | 'secret'>): string => `${id}.${secret}`

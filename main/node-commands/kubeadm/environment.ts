@@ -46,7 +46,7 @@ export interface KubeadmEnvironment {
   readonly systemd: Systemd
   /** The node's file system, including its mounts. */
   readonly files: MachineFileSystem
-  /** The lab's key (PEM) for service account tokens. The lab's port on the host always accepts the tokens that it signed. */
+  /** The lab's key (PEM) for service account tokens. */
   readonly tokenKey: string | undefined
   /** This node's flags for kubeadm-flags.env. */
   readonly kubeletFlags: readonly string[]

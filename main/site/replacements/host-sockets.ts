@@ -2,6 +2,10 @@ import type * as original from '../../cluster-thread/listeners/host-sockets.node
 
 export const openHostSockets: typeof original.openHostSockets = () => Promise.resolve(undefined)
 
+export const storedPortPolicy: typeof original.storedPortPolicy = () => () => 'this host has no port'
+
+export const recordProvenance: typeof original.recordProvenance = () => {}
+
 export const publishPort: typeof original.publishPort = () => ({ port: Promise.resolve(0), close() {} })
 
 export const httpsTransport: typeof original.httpsTransport = () => ({

@@ -28,11 +28,11 @@ const locked = computed(() => !props.current && props.lab.usedBy !== undefined)
 const restriction = computed(() => {
   if (props.lab.untrusted)
     return {
-      text: "Imported: its webhooks cannot reach this computer or your network, and its port refuses the cluster's tokens.",
+      text: 'Imported: it calls no outside server, and opens ports on this computer only when you ask.',
       action: 'Trust this lab',
     }
-  if (props.lab.portClosed)
-    return { text: 'Its port refuses tokens and certificates that you set up in the cluster.', action: 'Accept them' }
+  if (props.current && !props.lab.trusted && hostHas('savedLabs'))
+    return { text: 'Its port refuses tokens and keys that others could know.', action: 'Trust this lab' }
   return undefined
 })
 const offered = computed<Action[]>(() => [

@@ -15,7 +15,6 @@ import DownloadSettings from '../downloads/DownloadSettings.vue'
 import { showLabs } from '../labs/labs.ts'
 import { resetLab, restartRunningLab } from '../labs/restart-lab.ts'
 import KubeconfigCommand from './KubeconfigCommand.vue'
-import PortSettings from './PortSettings.vue'
 
 const settings = useSettings()
 const lab = useLab()
@@ -185,7 +184,6 @@ const motions = [
         ><p class="second missing">{{ whyMissing('downloads') }}</p></Panel
       >
       <DownloadSettings v-else-if="isOffered('downloads.state')" class="wide" />
-      <PortSettings v-if="isOffered('forward.state') && hostHas('kubeconfig')" class="wide" />
       <AssistantSettings class="wide" />
     </div>
   </Dashboard>

@@ -57,11 +57,12 @@ kubectl create clusterrolebinding anonymous --clusterrole cluster-admin --user s
 export const readScript = `for token in file-token ${bootstrapToken} ${idToken}; do
   until curl -skf -o /dev/null -H "Authorization: Bearer $token" https://127.0.0.1:6443/api; do sleep 1; done
 done
+echo $(kubeadm token create)
 until kubectl create token default; do sleep 1; done 2>/dev/null; echo; base64 -w0 /etc/kubernetes/admin.conf`
 
-/** Tries each credential at the lab's port with the real kubectl. Gives the user's name, or `refused`. */
+/** Tries each credential at the lab's port with the real kubectl. Gives the user's name, or how it was refused. */
 export async function tryCredentials(kubeconfig: string, printed: string): Promise<Record<string, string>> {
-  const [accountToken, adminConf] = printed.trim().split(/\s+/).slice(-2)
+  const [randomToken, accountToken, adminConf] = printed.trim().split(/\s+/).slice(-3)
   const lab = parse(readFileSync(kubeconfig, 'utf8'))
   const admin = parse(Buffer.from(adminConf, 'base64').toString())
   const { cluster } = lab.clusters[0]
@@ -77,7 +78,8 @@ export async function tryCredentials(kubeconfig: string, printed: string): Promi
     const args = ['auth', 'whoami', '-o', 'jsonpath={.status.userInfo.username}', `--cache-dir=${folder}`]
     const { code, stdout, stderr } = await run(realKubectl(), args, { KUBECONFIG: join(folder, 'config') })
     if (code === 0) return stdout
-    return /Unauthorized|forbidden|do not have permission|unknown authority/i.test(stderr) ? 'refused' : stderr
+    if (/someone else could know it.*Use the lab's kubeconfig/.test(stderr)) return 'refused with advice'
+    return /Unauthorized|forbidden|do not have permission/i.test(stderr) ? 'refused' : stderr
   }
   try {
     return {
@@ -85,6 +87,7 @@ export async function tryCredentials(kubeconfig: string, printed: string): Promi
       'service account token': await whoAmI({ token: accountToken }),
       'token file': await whoAmI({ token: 'file-token' }),
       'bootstrap token': await whoAmI({ token: bootstrapToken }),
+      'random bootstrap token': (await whoAmI({ token: randomToken })).replace(randomToken.slice(0, 6), 'ID'),
       OIDC: await whoAmI({ token: idToken }),
       'admin.conf': await whoAmI(admin.users[0].user, admin.clusters[0].cluster),
       "admin.conf with the lab's CA": await whoAmI(admin.users[0].user),
@@ -97,23 +100,34 @@ export async function tryCredentials(kubeconfig: string, printed: string): Promi
   }
 }
 
-export const closedPort = {
+export const trustedPort = {
   "the lab's kubeconfig": 'kubernetes-admin',
   'service account token': 'system:serviceaccount:default:default',
-  'token file': 'refused',
-  'bootstrap token': 'refused',
-  OIDC: 'refused',
-  'admin.conf': 'refused',
-  "admin.conf with the lab's CA": 'refused',
+  'token file': 'bob',
+  'bootstrap token': 'system:bootstrap:abcdef',
+  'random bootstrap token': 'system:bootstrap:ID',
+  OIDC: `${issuer}#olga`,
+  'admin.conf': 'kubernetes-admin',
+  "admin.conf with the lab's CA": 'kubernetes-admin',
   'unknown token': 'refused',
   'no credential': 'refused',
 }
 
-export const openPort = {
-  ...closedPort,
-  'token file': 'bob',
-  'bootstrap token': 'system:bootstrap:abcdef',
-  OIDC: `${issuer}#olga`,
-  'admin.conf': 'kubernetes-admin',
-  "admin.conf with the lab's CA": 'kubernetes-admin',
+const advised = 'refused with advice'
+
+export const defaultPort = { ...trustedPort, 'token file': advised, 'bootstrap token': advised, OIDC: advised }
+
+/** What the cluster generates follows from the seed, except for the lab's first keys. */
+export const seededPort = {
+  ...defaultPort,
+  'random bootstrap token': advised,
+  'admin.conf': advised,
+  "admin.conf with the lab's CA": advised,
+}
+
+/** The keys have left, but a token that is generated afterwards has not. */
+export const copiedPort = {
+  ...seededPort,
+  'service account token': advised,
+  'random bootstrap token': trustedPort['random bootstrap token'],
 }

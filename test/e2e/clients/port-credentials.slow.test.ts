@@ -2,21 +2,28 @@ import { execFileSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { gunzipSync } from 'node:zlib'
 import { afterAll, afterEach, expect, test, vi } from 'vitest'
 import { ExamStore } from '../../../main/lab/lessons/exam/store.ts'
 import { fixturePlan } from '../../../main/lab/lessons/exam/testing/fixtures.ts'
 import type { Bridge } from '../../../preload/contract/bridge.ts'
 import type { LabState } from '../../../preload/contract/lab.ts'
 import { runInSequence } from '../../support/sequence.ts'
-import { until } from '../../support/until.ts'
 import { examPhase, ExamTerminal } from '../lessons/exam-client.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { orrery, root, startLab, type LabProcess } from '../support/lab-process.ts'
-import { closedPort, openPort, readScript, setUpScript, tryCredentials } from './cluster-credentials.ts'
+import {
+  copiedPort,
+  defaultPort,
+  readScript,
+  seededPort,
+  setUpScript,
+  trustedPort,
+  tryCredentials,
+} from './cluster-credentials.ts'
 
 vi.setConfig({ testTimeout: 300_000 })
 const home = mkdtempSync(join(tmpdir(), 'orrery-port-'))
-const warning = /other users of this computer could use/g
 let lab: LabProcess | undefined
 let name = ''
 
@@ -44,90 +51,99 @@ async function ok(...args: string[]) {
 const onNode = (script: string) => ok('ssh', 'controlplane', script)
 const credentials = async () => tryCredentials(lab!.facts.kubeconfig, await onNode(readScript))
 
+const typist = (terminal: ExamTerminal) => async (script: string) =>
+  (await terminal.run(`echo ${btoa(script)} | base64 -d >/tmp/script; bash /tmp/script; echo`)).replace(/\S*# $/, '')
+
 function stateOf(bridge: Bridge): Promise<LabState> {
   return new Promise((resolve) => {
     const end = bridge.listen('lab.state', null, (state) => state.server !== '' && (end(), resolve(state)))
   })
 }
 
-test('a new lab accepts them, says so once, and refuses them while the setting is on', async () => {
+const labFile = (lab: string, file: string) => join(home, 'labs', lab, file)
+
+test('a new lab accepts what it generated, and refuses what was typed in, also after a restart', async () => {
   await start('new', '--spec', 'bare', '--nodes', '0')
   await onNode(setUpScript)
-  expect(await credentials()).toEqual(openPort)
-  expect(lab!.stderr().match(warning)).toHaveLength(1)
-  const bridge = await connectBridge(lab!.facts.window!)
-  await bridge.call('settings.set', { labCredentialsOnly: true })
-  expect(await credentials()).toEqual(closedPort)
-  writeFileSync(join(home, 'settings.json'), '{"labCredentialsOnly": true,}')
-  expect(await credentials()).toEqual(closedPort)
+  const [printed, kubeconfig] = [await onNode(readScript), readFileSync(lab!.facts.kubeconfig, 'utf8')]
+  expect(await tryCredentials(lab!.facts.kubeconfig, printed)).toEqual(defaultPort)
+  // What earlier releases stored without asking.
+  writeFileSync(labFile('new', 'port-access.json'), '{"clusterCredentials":true,"warned":true}')
+  writeFileSync(join(home, 'settings.json'), '{"labCredentialsOnly":false}')
   await start('new')
-  await expect.poll(() => lab!.stderr()).toContain('settings.json cannot be read as a JSON object')
-  expect(await credentials()).toEqual(closedPort)
-  rmSync(join(home, 'settings.json'))
-  await start('new')
-  expect(await credentials()).toEqual(openPort)
-  expect(lab!.stderr()).not.toMatch(warning)
+  await onNode(readScript)
+  expect(readFileSync(lab!.facts.kubeconfig, 'utf8')).toBe(kubeconfig)
+  expect(await tryCredentials(lab!.facts.kubeconfig, printed)).toEqual(defaultPort)
 })
 
-test('damaged files keep the port closed, and the warnings follow what applies', async () => {
-  await start('new')
-  const bridge = await connectBridge(lab!.facts.window!)
-  const warnings = () => expect.poll(async () => (await stateOf(bridge)).warnings ?? [], { timeout: 30_000 })
-  writeFileSync(join(home, 'settings.json'), '{"labCredentialsOnly": true,}')
-  await warnings().toEqual([expect.stringMatching(/the port stays closed.*repair or delete it/)])
-  await bridge.call('settings.set', { welcomed: true })
-  const moved = expect.stringMatching(/moved to .*the port stays closed/) as string
-  expect((await stateOf(bridge)).warnings).toEqual([moved])
-  expect(await credentials()).toEqual(closedPort)
-  await bridge.call('settings.set', { labCredentialsOnly: null })
-  const [access, sound] = [join(home, 'labs/new/port-access.json'), '{"clusterCredentials":true,"warned":true}']
-  writeFileSync(access, sound.slice(1))
-  await warnings().toEqual([moved, expect.stringContaining('port-access.json is damaged')])
-  expect(await credentials()).toEqual(closedPort)
-  writeFileSync(access, sound)
-  await warnings().toEqual([moved])
-  expect(await credentials()).toEqual(openPort)
-})
-
-test('a branch replays admitted and refused requests, and keeps the policy', async () => {
+test('a branch replays admitted and refused requests, and an export closes its port too', async () => {
   await start('new')
   const printed = await onNode(readScript)
   const bridge = await connectBridge(lab!.facts.window!)
-  for (const labCredentialsOnly of [true, false]) {
-    await bridge.call('settings.set', { labCredentialsOnly })
-    expect(await tryCredentials(lab!.facts.kubeconfig, printed)).toEqual(labCredentialsOnly ? closedPort : openPort)
-  }
+  expect(await tryCredentials(lab!.facts.kubeconfig, printed)).toEqual(defaultPort)
+  await ok('lab', 'export', 'new', join(home, 'export'))
+  const refused = { ...copiedPort, 'random bootstrap token': copiedPort['bootstrap token'] }
+  expect(await tryCredentials(lab!.facts.kubeconfig, printed)).toEqual(refused)
+  expect(await credentials()).toEqual(copiedPort)
   expect(await bridge.call('branch.create', { point: { type: 'now' } })).toBeNull()
   const { kubeconfigPath } = await stateOf(bridge)
   expect(kubeconfigPath).not.toBe(lab!.facts.kubeconfig)
-  expect(await tryCredentials(kubeconfigPath, printed)).toEqual(openPort)
+  expect(await tryCredentials(kubeconfigPath, printed)).toEqual(refused)
+  await bridge.call('branch.discard', null)
 })
 
-test('an import refuses them until it is trusted', async () => {
-  await ok('lab', 'export', 'new', join(home, 'export'))
+test('an import has a kubeconfig of its own, and refuses the rest until it is trusted', async () => {
+  const keys = JSON.parse(readFileSync(labFile('new', 'port-keys.json'), 'utf8'))
+  const exported = gunzipSync(readFileSync(join(home, 'export'))).toString()
+  for (const { key } of [keys.ca, keys.server, keys.admin]) expect(exported).not.toContain(key.split('\n')[2])
   await ok('lab', 'import', 'imported', join(home, 'export'))
   await start('imported')
-  expect(await credentials()).toEqual(closedPort)
+  expect(readFileSync(lab!.facts.kubeconfig, 'utf8')).not.toContain(btoa(keys.admin.key))
+  expect(await credentials()).toEqual(copiedPort)
   await ok('lab', 'trust', 'imported')
-  expect(await credentials()).toEqual(openPort)
-  await until('the warning', 10_000, () => lab!.stderr().match(warning) !== null)
+  expect(await credentials()).toEqual(trustedPort)
 })
 
-test('a lab that 0.5.0 made refuses them until it is trusted', async () => {
-  // That release stored the same files, except this one.
-  rmSync(join(home, 'labs/new/port-access.json'))
-  for (let starts = 0; starts < 2; starts++) {
-    await start('new')
-    expect(await credentials()).toEqual(closedPort)
+test('a damaged file takes the trust back, with a warning for as long as it is damaged', async () => {
+  await start('imported')
+  const bridge = await connectBridge(lab!.facts.window!)
+  const warnings = () => expect.poll(async () => (await stateOf(bridge)).warnings ?? [], { timeout: 30_000 })
+  writeFileSync(labFile('imported', 'port-access.json'), '"trusted":true}')
+  await warnings().toEqual([expect.stringContaining('port-access.json is damaged')])
+  expect(await credentials()).toEqual(copiedPort)
+  await ok('lab', 'trust', 'imported')
+  await warnings().toEqual([])
+})
+
+test('a lab refuses what follows from its seed', async () => {
+  await start('seeded', '--spec', 'bare', '--nodes', '0', '--seed', '7')
+  await onNode(setUpScript)
+  expect(await credentials()).toEqual(seededPort)
+})
+
+test('a lab accepts a CA that its own openssl made, until the lab is duplicated', async () => {
+  await start('openssl', '--spec', 'bare', '--nodes', '0')
+  const request = 'openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=my-ca -keyout own-ca/ca.key -out own-ca/ca.crt'
+  await onNode(`mkdir own-ca; ${request}; ${setUpScript}`)
+  expect(await credentials()).toEqual(defaultPort)
+  const kubeconfig = readFileSync(lab!.facts.kubeconfig, 'utf8')
+  await stop()
+  await ok('lab', 'duplicate', 'openssl', 'copy')
+  for (const each of ['openssl', 'copy']) {
+    await start(each)
+    expect(await credentials(), each).toEqual(copiedPort)
   }
-  expect(JSON.parse(await ok('lab', 'list', '--json'))).toContainEqual(
-    expect.objectContaining({ name: 'new', portClosed: true }),
-  )
-  await ok('lab', 'trust', 'new')
-  expect(await credentials()).toEqual(openPort)
+  expect(readFileSync(lab!.facts.kubeconfig, 'utf8')).not.toContain(/client-key-data: \S+/.exec(kubeconfig)![0])
 })
 
-test("a lab from before 0.5.0 accepts them, also with a CA that the host's OpenSSL made", async () => {
+test('an ephemeral lab with --trust accepts them all', async () => {
+  await start('temporary', '--ephemeral', '--trust', '--spec', 'bare', '--nodes', '0')
+  const type = typist(await ExamTerminal.open(await connectBridge(lab!.facts.window!)))
+  await type(setUpScript)
+  expect(await tryCredentials(lab!.facts.kubeconfig, await type(readScript))).toEqual(trustedPort)
+})
+
+test("an older lab has no record of its keys, and accepts a CA that the host's OpenSSL made once it is trusted", async () => {
   const folder = join(home, 'older')
   for (const each of [folder, join(home, 'labs')]) mkdirSync(each, { recursive: true })
   execFileSync('tar', ['-xzf', join(root, 'test/e2e/fixtures/format-1-labs.tar.gz'), '-C', join(home, 'labs')])
@@ -143,10 +159,12 @@ test("a lab from before 0.5.0 accepts them, also with a CA that the host's OpenS
     (file) => `echo '${readFileSync(join(folder, file), 'utf8')}' >own-ca/${file}`,
   )
   await onNode(`mkdir own-ca; ${copies.join('; ')}; ${setUpScript}`)
-  expect(await credentials()).toEqual(openPort)
+  expect(await credentials()).toEqual(copiedPort)
+  await ok('lab', 'trust', 'fresh')
+  expect(await credentials()).toEqual(trustedPort)
 })
 
-test.each(['lesson', 'exam'])('%ss refuse them', async (kind) => {
+test.each(['lesson', 'exam'])('%ss refuse what was typed in', async (kind) => {
   await start('own', '--nodes', '0')
   const bridge = await connectBridge(lab!.facts.window!)
   if (kind === 'exam') {
@@ -160,8 +178,13 @@ test.each(['lesson', 'exam'])('%ss refuse them', async (kind) => {
   }
   const terminal = await ExamTerminal.open(bridge)
   if (kind === 'exam') await terminal.run('ssh controlplane')
-  const type = (script: string) => terminal.run(`echo ${btoa(script)} | base64 -d >/tmp/script; bash /tmp/script; echo`)
+  const type = typist(terminal)
   await type(setUpScript)
-  const printed = (await type(readScript)).replace(/\S*# $/, '')
-  expect(await tryCredentials((await stateOf(bridge)).kubeconfigPath, printed)).toEqual(closedPort)
+  const { kubeconfigPath } = await stateOf(bridge)
+  expect(await tryCredentials(kubeconfigPath, await type(readScript))).toMatchObject({
+    'service account token': defaultPort['service account token'],
+    'token file': defaultPort['token file'],
+    'bootstrap token': defaultPort['bootstrap token'],
+    OIDC: defaultPort.OIDC,
+  })
 })

@@ -84,7 +84,6 @@ export class ComparedCluster {
       ...{ tokens: es256Tokens(pki.tokenKey), caCertificate: pki.ca.certificate, keyPairs: pki },
       verifyRequest: requestSignatureProblem,
       keepsHistory: false,
-      portPolicy: { acceptsClusterCredentials: () => true, warnOnce: () => {} },
     })
     const gateway = tool === 'real' ? await Gateway.open(cluster) : undefined
     try {

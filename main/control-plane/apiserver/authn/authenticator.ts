@@ -24,6 +24,8 @@ export interface AuthenticatorOptions {
 export type Authenticated = ({ readonly user: User } | { readonly problem: string }) & {
   /** If set, the request is forbidden for this reason even if an authorizer allows it. */
   readonly refusal?: string
+  /** Replaces the message of a 401 response, which otherwise gives the client no reason. */
+  readonly message?: string
 }
 
 /** Receives the warnings and audit annotations that authentication produces. */

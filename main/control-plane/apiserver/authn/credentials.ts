@@ -11,7 +11,7 @@ export interface PresentedCertificate {
   /** The SHA-256 of the certificate, in hex. Absent for simulated connections, which carry no certificate bytes. */
   readonly fingerprint?: string
   readonly uid?: string
-  /** The client's certificates (PEM), if the lab's CA did not sign them. The API server may know their CA. */
+  /** The client's certificates (PEM), if the listener's CA did not sign them. The API server may know their CA. */
   readonly chain?: string
   /** Verified against --client-ca-file. Other certificates were verified against the cluster CA by the transport. */
   readonly checkedByServer?: boolean

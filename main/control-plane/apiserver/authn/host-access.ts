@@ -1,10 +1,15 @@
 import { adminsGroup } from '../../../api/kinds/rbac/kubeadm-roles.ts'
+import { keyFingerprint, tokenFingerprint } from '../../../api/machinery/secret-fingerprint.ts'
+import { certificatesOf } from '../../../api/machinery/x509/certificate.ts'
+import { clientIdentity } from '../../../api/machinery/x509/components.ts'
+import { trustProblems } from '../../../api/machinery/x509/trust.ts'
 import type { HostReadings } from '../../../kernel/host-readings.ts'
 import type { HttpRequest } from '../../../kernel/http.ts'
-import type { Tokens } from '../pki/tokens.ts'
+import type { PublicJwk, Tokens } from '../pki/tokens.ts'
 import type { Resources } from '../registry/resources.ts'
 import type { Authenticated, AuthenticationNotes, Authenticator } from './authenticator.ts'
 import { bearerTokenOf, webSocketTokenOf, type PresentedCertificate } from './credentials.ts'
+import { parseCompactJws } from './jwt/compact-jws.ts'
 import { authenticatedGroup, mastersGroup } from './user.ts'
 
 const refusal = "the lab's port on this computer needs the lab's kubeconfig"
@@ -19,29 +24,31 @@ const publicPaths: ReadonlySet<string> = new Set([
   '/api/v1/namespaces/kube-public/configmaps/cluster-info',
 ])
 
-/** The user's choice for the lab's port. It is kept on the host. */
-export interface PortPolicy {
-  /** Whether credentials count that the API server accepts, but the lab's own keys did not sign. */
-  acceptsClusterCredentials(): boolean
-  /** Tells the user, if the port accepts them, that others on the computer could use them too. */
-  warnOnce(): void
-}
+/**
+ * Says why the lab's port refuses a credential, and what to do instead, or returns undefined to admit it. It gets the
+ * fingerprints of the token and of the keys that signed the credential. The answer is kept on the host.
+ */
+export type PortPolicy = (fingerprints: readonly string[]) => string | undefined
 
 export interface HostAccessParts {
   readonly authenticator: Authenticator
   readonly resources: Resources
   readonly readings: HostReadings
+  readonly now: () => number
+  /** The keys of --service-account-key-file. */
+  readonly tokens: Tokens
+  /** The lab's first key for tokens, which remembers what it has verified. */
   readonly labTokens: Tokens
-  /** Verifies a client's certificates (PEM) against --client-ca-file. */
-  readonly identify: (chain: string) => PresentedCertificate | undefined
-  /** Without it, only the lab's own credentials count. */
+  /** --client-ca-file, in PEM. */
+  readonly clientAuthority: string
+  /** Without it, the port admits what the API server does. */
   readonly policy?: PortPolicy
   readonly isHandBuilt?: boolean
 }
 
 /**
  * Authenticates requests from outside the simulation. Other users of the computer can reach the lab's port, and a
- * tutorial's tokens and keys are public. So the policy decides on any credential that the lab's own keys did not sign,
+ * tutorial's tokens and keys are public. So the policy decides on any credential but that of the lab's kubeconfig,
  * and a request without one is refused whatever the server's flags say.
  */
 export class HostAccess {
@@ -52,48 +59,66 @@ export class HostAccess {
   }
 
   authenticate(request: HttpRequest, notes: AuthenticationNotes): Authenticated | Promise<Authenticated> {
-    const { authenticator, labTokens, identify } = this.#parts
+    const { authenticator, clientAuthority, now } = this.#parts
     const usual = (): Authenticated | Promise<Authenticated> => authenticator.authenticate(request, notes)
-    // The listener has verified it against the lab's CA.
+    // The listener has verified it against the port's CA.
     const certificate = request.certificate as PresentedCertificate | undefined
     if (namesUser(certificate)) {
-      // A hand-built server knows neither the lab's CA nor its administrator.
+      // A hand-built server knows neither the port's CA nor its administrator.
       if (certificate.organizations.includes(adminsGroup) && !this.#isKubeadmCluster())
         return { user: { name: certificate.commonName, groups: [mastersGroup, authenticatedGroup] } }
       // Otherwise the server would go on to a token, which must pass the checks below.
       if (authenticator.trustsIssuerOf(certificate)) return usual()
     }
     const { chain, uid } = (request.certificate ?? {}) as Partial<PresentedCertificate>
-    if (chain !== undefined && this.#acceptsClusterCredentials()) {
-      const verified = identify(chain)
-      if (namesUser(verified)) {
-        const withUid: PresentedCertificate = { ...verified, uid }
-        return this.#warnIfAdmitted(authenticator.authenticate({ ...request, certificate: withUid }, notes))
-      }
+    const verified = clientIdentity(chain, clientAuthority, now())
+    if (namesUser(verified)) {
+      const checked: PresentedCertificate = { ...verified, uid, checkedByServer: true }
+      const outcome = authenticator.authenticate({ ...request, certificate: checked }, notes)
+      return this.#applyPolicy(outcome, () => this.#signersOfCertificate(chain!), notes)
     }
     const bearer = bearerTokenOf(request.headers['authorization'], () => {}) ?? webSocketTokenOf(request)
-    if (bearer) {
-      if ('token' in bearer && labTokens.verify(bearer.token)) return usual()
-      if (this.#acceptsClusterCredentials()) return this.#warnIfAdmitted(usual())
-      return { problem: `invalid bearer token: ${refusal}` }
-    }
+    if (bearer)
+      return 'token' in bearer ? this.#applyPolicy(usual(), () => this.#secretsOf(bearer.token), notes) : bearer
+    if (verified?.problem !== undefined) return { problem: verified.problem }
     if (!this.#isKubeadmCluster()) return { problem: refusal }
     const isPublic = /^(GET|HEAD)$/.test(request.method) && publicPaths.has(request.path.split('?', 1)[0]!)
     // Only a token makes authentication asynchronous.
     return isPublic ? usual() : { ...(usual() as Authenticated), refusal }
   }
 
-  #acceptsClusterCredentials(): boolean {
+  /** A credential that the API server itself rejects gets that answer, as in a real cluster. */
+  #applyPolicy(
+    outcome: Authenticated | Promise<Authenticated>,
+    fingerprints: () => string[],
+    notes: AuthenticationNotes,
+  ): Authenticated | Promise<Authenticated> {
     const { readings, policy } = this.#parts
-    return readings.take("the policy of the lab's port", () => policy?.acceptsClusterCredentials() ?? false, false)
-  }
-
-  #warnIfAdmitted(outcome: Authenticated | Promise<Authenticated>): Authenticated | Promise<Authenticated> {
     const check = (found: Authenticated): Authenticated => {
-      if ('user' in found) this.#parts.policy?.warnOnce()
-      return found
+      if ('problem' in found) return found
+      const problem = readings.take("the policy of the lab's port", () => policy?.(fingerprints()) ?? '', '')
+      if (problem === '') return found
+      // kubectl shows a warning even where it replaces the message of a failed request, as in discovery.
+      notes.warn(problem)
+      return { problem, message: `Unauthorized: ${problem}` }
     }
     return outcome instanceof Promise ? outcome.then(check) : check(outcome)
+  }
+
+  #signersOfCertificate(pem: string): string[] {
+    const [chain, now] = [certificatesOf(pem), this.#parts.now()]
+    return certificatesOf(this.#parts.clientAuthority)
+      .filter((each) => trustProblems({ chain, authorities: [each], now, use: 'client' }).length === 0)
+      .flatMap(({ publicKey }) => (publicKey ? keyFingerprint(publicKey) : []))
+  }
+
+  /** A token's header can name any key, so its signature decides. */
+  #secretsOf(token: string): string[] {
+    const { tokens, labTokens } = this.#parts
+    const signers = labTokens.verify(token)
+      ? labTokens.publicKeys()
+      : tokens.publicKeys().filter((key) => isSignedBy(tokens, key, token))
+    return [tokenFingerprint(token), ...signers.map((key) => key['kid']!)]
   }
 
   #isKubeadmCluster(): boolean {
@@ -108,4 +133,13 @@ export class HostAccess {
 
 function namesUser(certificate: PresentedCertificate | undefined): certificate is PresentedCertificate {
   return certificate !== undefined && certificate.problem === undefined && certificate.commonName !== ''
+}
+
+function isSignedBy(tokens: Tokens, key: Readonly<Record<string, string>>, token: string): boolean {
+  try {
+    const { signed, signature } = parseCompactJws(token)
+    return tokens.isSignedBy(key as PublicJwk, key['alg']!, signed, signature)
+  } catch {
+    return false
+  }
 }

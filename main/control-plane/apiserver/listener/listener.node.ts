@@ -1,4 +1,4 @@
-import { constants as cryptoConstants } from 'node:crypto'
+import { constants as cryptoConstants, X509Certificate, type KeyObject } from 'node:crypto'
 import { createServer as createHttpServer } from 'node:http'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { createServer as createHttp2Server } from 'node:http2'
@@ -22,6 +22,8 @@ import { acceptUpgrades } from './upgrade.node.ts'
 export interface HttpsOptions {
   readonly handler: HttpHandler
   readonly tls: { readonly key: string; readonly cert: string; readonly ca: string }
+  /** A CA (PEM) that the handshake names too, since some clients send only a certificate from a named CA. */
+  readonly otherAuthority?: string
   /** Further certificates (PEM) to present after `tls.cert`. Called for each connection. */
   readonly intermediates?: () => string
   /** Refuses connections without a client certificate from `tls.ca`, and so any other credential. */
@@ -61,10 +63,11 @@ function sessionOf({ path }: Pick<EdgeRequest, 'path'>, gate: OutputGate | undef
 
 /**
  * The real HTTPS listener. It serves HTTP/1.1 and HTTP/2 on one port, and verifies optional client certificates against
- * the cluster CA. Each request becomes a simulation input. Rejects if the port cannot be bound.
+ * `tls.ca`. Each request becomes a simulation input. Rejects if the port cannot be bound.
  */
 export async function listenHttps(options: HttpsOptions): Promise<HttpsListener> {
   const { handler, enter, tls, gate, commandGate } = options
+  const factsOf = requestFacts.bind(undefined, new X509Certificate(tls.ca).publicKey)
   let nextId = 1
   const sockets = new Set<TLSSocket>()
   const sessions = new Set<ServerHttp2Session>()
@@ -172,7 +175,7 @@ export async function listenHttps(options: HttpsOptions): Promise<HttpsListener>
   const contextWith = (intermediates: string): SecureContextOptions => ({
     key: tls.key,
     cert: intermediates === '' ? tls.cert : `${tls.cert.trim()}\n${intermediates}`,
-    ca: tls.ca,
+    ca: [tls.ca, options.otherAuthority ?? []].flat(),
     minVersion: 'TLSv1.2',
     // A resumed session would not present its client certificate again.
     secureOptions: cryptoConstants.SSL_OP_NO_TICKET,
@@ -272,14 +275,15 @@ function readBody(
   })
 }
 
-function factsOf(
+function requestFacts(
+  authority: KeyObject,
   method: string,
   path: string,
   headers: Record<string, string>,
   socket: TLSSocket,
   body: Body,
 ): Omit<EdgeRequest, 'type' | 'id'> {
-  const certificate = certificateOf(socket)
+  const certificate = certificateOf(socket, authority)
   return {
     method,
     path,

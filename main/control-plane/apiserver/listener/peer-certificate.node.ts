@@ -1,3 +1,4 @@
+import { X509Certificate, type KeyObject } from 'node:crypto'
 import type { DetailedPeerCertificate, TLSSocket } from 'node:tls'
 import { pemText } from '../../../api/machinery/x509/pem.ts'
 import type { PresentedCertificate } from '../authn/credentials.ts'
@@ -6,29 +7,29 @@ import type { PresentedCertificate } from '../authn/credentials.ts'
 const uidId = '1.3.6.1.4.1.57683.2'
 const certificates = new WeakMap<TLSSocket, PresentedCertificate | null>()
 
-/** Returns a connection's client certificate, with its verification error if it has one. */
-export function certificateOf(socket: TLSSocket): PresentedCertificate | undefined {
+/** Returns a connection's client certificate. It has a verification error unless the CA with this key signed it. */
+export function certificateOf(socket: TLSSocket, authority: KeyObject): PresentedCertificate | undefined {
   let known = certificates.get(socket)
-  if (known === undefined) certificates.set(socket, (known = read(socket) ?? null))
+  if (known === undefined) certificates.set(socket, (known = read(socket, authority) ?? null))
   return known ?? undefined
 }
 
-function read(socket: TLSSocket): PresentedCertificate | undefined {
+function read(socket: TLSSocket, authority: KeyObject): PresentedCertificate | undefined {
   const peer = socket.getPeerCertificate(false)
   if (!peer || Object.keys(peer).length === 0) return undefined
   const subject = peer.subject as Readonly<Record<string, string | string[] | undefined>>
   const [commonName = ''] = listOf(subject['CN'])
   const uids = listOf(subject[uidId])
-  const problem = socket.authorized
-    ? uidProblem(uids)
-    : problemText(socket.authorizationError as unknown, peer.valid_from, peer.valid_to)
+  const isVerified = socket.authorized && new X509Certificate(peer.raw).verify(authority)
+  const error = socket.authorized ? 'UNABLE_TO_GET_ISSUER_CERT' : (socket.authorizationError as unknown)
+  const problem = isVerified ? uidProblem(uids) : problemText(error, peer.valid_from, peer.valid_to)
   return {
     commonName,
     organizations: listOf(subject['O']),
     fingerprint: peer.fingerprint256.replaceAll(':', '').toLowerCase(),
     ...(uids.length === 1 ? { uid: uids[0]! } : {}),
     ...(problem === undefined ? {} : { problem }),
-    ...(socket.authorized || uidProblem(uids) ? {} : { chain: chainOf(socket) }),
+    ...(isVerified || uidProblem(uids) ? {} : { chain: chainOf(socket) }),
   }
 }
 

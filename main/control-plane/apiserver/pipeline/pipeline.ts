@@ -126,7 +126,7 @@ export function pipeline(parts: PipelineParts): HttpHandler {
         parts.log.authenticated(undefined)
         record.authenticationError = shortText(found.problem, shownMax)
         state.audit = context.audit = auditor?.failedAuthentication(exchange, info, entry.auditId)
-        throw new StatusError(failure(401, 'Unauthorized', 'Unauthorized'))
+        throw new StatusError(failure(401, 'Unauthorized', found.message ?? 'Unauthorized'))
       }
       refusal = found.refusal
       state.user = context.user = record.user = found.user

@@ -1,5 +1,6 @@
 /** Signs and verifies service account tokens with the key files that a component's flags name. */
 import { decodeBase64, encodeBase64Url } from '../../../api/machinery/codec/base64.ts'
+import { keyFingerprint } from '../../../api/machinery/secret-fingerprint.ts'
 import { sha256Bytes } from '../../../api/machinery/sha256.ts'
 import { certificatesOf } from '../../../api/machinery/x509/certificate.ts'
 import { p256, signEcdsa } from '../../../api/machinery/x509/ecdsa.ts'
@@ -7,7 +8,6 @@ import {
   isKeyPair,
   parsePrivateKey,
   parsePublicKey,
-  publicKeyInfo,
   signWith,
   type PrivateKey,
   type PublicKey,
@@ -81,7 +81,7 @@ function sign(key: PrivateKey, claims: object): string {
 
 function headerOf(key: PublicKey): { alg: string; kid: string } {
   const alg = key.type === 'rsa' ? 'RS256' : { 'P-256': 'ES256', 'P-384': 'ES384', 'P-521': 'ES512' }[key.curve.name]
-  return { alg, kid: encodeBase64Url(sha256Bytes(publicKeyInfo(key))) }
+  return { alg, kid: keyFingerprint(key) }
 }
 
 function jwkOf(key: PublicKey): PublicJwk {

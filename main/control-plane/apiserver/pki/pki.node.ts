@@ -32,6 +32,8 @@ export interface Pki {
 }
 
 export interface PkiOptions {
+  /** The CA's common name. Default: `kubernetes`. */
+  readonly authorityName?: string
   /** The first control-plane node. Default: `controlplane`. */
   readonly nodeName?: string
   /** Additional subject alternative names for the serving certificate. */
@@ -57,10 +59,10 @@ const serverAddresses = ['127.0.0.1', '::1', '10.96.0.1', '192.168.64.10']
 
 /** Creates a cluster CA and the initial certificates. */
 export function createPki(options: PkiOptions): Pki {
-  const { now, random } = options
+  const { now, random, authorityName = 'kubernetes' } = options
   const caKey = newKey(random)
   const publicKeyInfo = infoOf(caKey)
-  const authority: DistinguishedName = [{ type: 'CN', value: 'kubernetes' }]
+  const authority: DistinguishedName = [{ type: 'CN', value: authorityName }]
   const certificate = issueCertificate(
     {
       subject: authority,
@@ -72,7 +74,7 @@ export function createPki(options: PkiOptions): Pki {
         extension.keyUsage(keyUsageBit.digitalSignature | keyUsageBit.keyEncipherment | keyUsageBit.certificateSign),
         extension.authority(true),
         extension.subjectKeyId(publicKeyInfo),
-        extension.alternativeNames({ dnsNames: ['kubernetes'] }),
+        extension.alternativeNames({ dnsNames: [authorityName] }),
       ],
     },
     signerOf(caKey, random),

@@ -124,7 +124,9 @@ export async function init(command: Run): Promise<void> {
 }
 
 function initialToken(run: Run): BootstrapToken {
-  const [, id, secret] = tokenPattern.exec(run.text('token') ?? tokenText(randomToken(run.context.random))) ?? []
+  const [, id, secret] =
+    tokenPattern.exec(run.text('token') ?? tokenText(randomToken(run.environment.host.kernel, run.context.random))) ??
+    []
   if (!id || !secret) throw new Error('the bootstrap token must have the form [a-z0-9]{6}.[a-z0-9]{16}')
   const ttlMs = parseDuration(run.text('token-ttl') ?? '24h')
   if (ttlMs === undefined) throw new Error('--token-ttl must be a duration, such as 24h')

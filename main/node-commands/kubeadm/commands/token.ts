@@ -20,7 +20,7 @@ const system = 'kube-system'
 const dayMs = 24 * 3_600_000
 
 export async function generateToken(run: Run): Promise<void> {
-  await run.print(tokenText(randomToken(run.context.random)))
+  await run.print(tokenText(randomToken(run.environment.host.kernel, run.context.random)))
 }
 
 export async function createToken(run: Run): Promise<void> {
@@ -30,7 +30,9 @@ export async function createToken(run: Run): Promise<void> {
     throw new Error(
       `the bootstrap token ${JSON.stringify(given)} was not of the form "\\\\A([a-z0-9]{6})\\\\.([a-z0-9]{16})\\\\z"`,
     )
-  const token = match ? { id: match[1]!, secret: match[2]! } : randomToken(run.context.random)
+  const token = match
+    ? { id: match[1]!, secret: match[2]! }
+    : randomToken(run.environment.host.kernel, run.context.random)
   const ttl = run.text('ttl') ?? '24h0m0s'
   const problem = durationError(ttl)
   if (problem !== undefined) throw new Error(`invalid argument ${JSON.stringify(ttl)} for "--ttl" flag: ${problem}`)

@@ -1,3 +1,4 @@
+import { keyFingerprint } from '../../../api/machinery/secret-fingerprint.ts'
 import { parseIp } from '../../../api/machinery/ip.ts'
 import { certificatesOf, type Certificate } from '../../../api/machinery/x509/certificate.ts'
 import { p256 } from '../../../api/machinery/x509/ecdsa.ts'
@@ -74,8 +75,11 @@ export function loadAuthority(run: Run, name: AuthorityName): Authority {
 const authorityPhase = (name: AuthorityName): Phase => [
   `certs/${name.replace('/', '-')}`,
   async (run) => {
-    if (!has(run, `${name}.crt`) && !has(run, `${name}.key`))
-      return writePair(run, name, createAuthority(kubeadmAuthorities[name], run.context.random, run.now - backdateMs))
+    if (!has(run, `${name}.crt`) && !has(run, `${name}.key`)) {
+      const pair = createAuthority(kubeadmAuthorities[name], run.context.random, run.now - backdateMs)
+      run.environment.host.kernel.onGeneratedSecret?.(keyFingerprint(parsePrivateKey(pair.key)!))
+      return writePair(run, name, pair)
+    }
     loadCertificates(run, name)
     await run.print(
       `[certs] Using existing ${name}${usesExternalCa(run, name) ? ' keyless' : ''} certificate authority`,

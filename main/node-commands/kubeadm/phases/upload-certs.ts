@@ -41,7 +41,7 @@ export async function uploadCerts(run: Run, key: string): Promise<void> {
     data[file.replace('/', '-')] = encodeBase64(Uint8Array.from([...nonce, ...sealed]))
   }
   const token = bootstrapTokenSecret({
-    ...randomToken(run.context.random),
+    ...randomToken(run.environment.host.kernel, run.context.random),
     expiresAt: run.now + lifetimeMs,
     description: 'Proxy for managing TTL for the kubeadm-certs secret',
     usages: [],

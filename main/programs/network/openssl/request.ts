@@ -23,6 +23,7 @@ import {
 } from './arguments.ts'
 import { requestText } from './certificate-text.ts'
 import { certificatesOf, type Certificate } from '../../../api/machinery/x509/certificate.ts'
+import { keyFingerprint } from '../../../api/machinery/secret-fingerprint.ts'
 import { rsaGeneration } from '../../../api/machinery/x509/rsa.ts'
 import { readConfig, settingOf, type Sections } from './config.ts'
 import { certificateExtensions, extensionOf, extensionSection, subjectOf } from './extensions.ts'
@@ -54,6 +55,12 @@ function checkKeyOptions(context: ProcessContext, algorithm: string, options: re
 }
 
 async function newKey(context: ProcessContext, kind: string, options: readonly string[]): Promise<PrivateKey> {
+  const key = await generate(context, kind, options)
+  context.stack.network.kernel.onGeneratedSecret?.(keyFingerprint(key))
+  return key
+}
+
+async function generate(context: ProcessContext, kind: string, options: readonly string[]): Promise<PrivateKey> {
   const [algorithm = '', size] = kind.toLowerCase().split(':')
   const option = (name: string): string | undefined =>
     options.find((each) => each.startsWith(`${name}:`))?.slice(name.length + 1)
