@@ -34,6 +34,8 @@ import { threadDownloads } from './downloads.node.ts'
 import { GatedFrames } from './gated-frames.node.ts'
 import { limitHeapGrowth } from './heap-growth.node.ts'
 import { outsideCalls } from './outside-calls.node.ts'
+import { HostPorts } from './host-ports.ts'
+import { isUntrusted, listedPublisher, withHostPorts } from './lab-ports.node.ts'
 import { RunRecording } from './recording.node.ts'
 import { reportFaults, reportStartup, sendHeartbeats } from './reports.node.ts'
 import { damageFailure, gatedTransport, readRevisionFloor, storedDisks, withStorageCalls } from './storage.node.ts'
@@ -110,6 +112,8 @@ async function run(): Promise<void> {
   const publish: PublishPort = (machine, to) =>
     branch?.isSealed ? { port: Promise.resolve(withheldPort), close: () => {} } : publishPort(cluster, machine, to)
   const outbound = outsideCalls(post, gatedTransport(outside.perform, stored), options.isLoopbackOpen === true)
+  const hostPorts = new HostPorts(() => !branch?.isSealed && isUntrusted(options))
+  const publishListed = listedPublisher(hostPorts, publish)
   const cluster: Cluster = new Cluster({
     spec: options.spec,
     host: options.memories ? countingHost(options.memories) : nodeHost,
@@ -125,7 +129,9 @@ async function run(): Promise<void> {
     portPolicy: storedPortPolicy(options),
     images: imageCatalogue,
     unknownImages: options.unknownImages,
-    publishPort: branch?.deferring(publish) ?? publish,
+    publishPort: branch?.deferring(publishListed) ?? publishListed,
+    findNodePort: (protocol, nodePort) =>
+      branch?.isSealed ? Promise.resolve(withheldPort) : hostPorts.findNodePort(protocol, nodePort),
     download: downloads.download,
     performOutbound: outbound.perform,
     outputGate: stored?.gate,
@@ -163,7 +169,7 @@ async function run(): Promise<void> {
   }
   let sockets: HostSockets | undefined
   try {
-    if (!branch?.isSealed) sockets = await openHostSockets(cluster, options)
+    if (!branch?.isSealed) sockets = await openHostSockets(cluster, options, hostPorts)
   } catch (error) {
     const inUse =
       (error as NodeJS.ErrnoException).code === 'EADDRINUSE' || (error as NodeJS.ErrnoException).code === 'EACCES'
@@ -177,7 +183,9 @@ async function run(): Promise<void> {
   }
   const services = withConsoleServices(
     cluster,
-    recording.withCalls(withStorageCalls(cluster, stored, withProblemsCall(cluster, threadServices(cluster)))),
+    recording.withCalls(
+      withStorageCalls(cluster, stored, withProblemsCall(cluster, withHostPorts(hostPorts, threadServices(cluster)))),
+    ),
     publish,
   )
   const frames = new GatedFrames((frame) => post({ type: 'frame', frame }), stored)

@@ -1,5 +1,10 @@
 import { BridgeError, type Bridge } from '../../preload/contract/bridge.ts'
-import type { ForwardTarget, PortForward } from '../../preload/contract/port-forward.ts'
+import {
+  listenerPortId,
+  schemeOfPort,
+  type ForwardTarget,
+  type PortForward,
+} from '../../preload/contract/port-forward.ts'
 import type { ConsoleBridge, LoginEvent } from '../cluster/console/console-services.ts'
 
 export const forwardsMax = 32
@@ -12,7 +17,7 @@ export class PortForwards {
   // Clear of the IDs of other console sessions.
   #nextId = 2 ** 41
 
-  start(thread: Bridge, { namespace, object, port }: ForwardTarget): void {
+  start(thread: Bridge, machine: string, { namespace, object, port }: ForwardTarget): void {
     if (!Number.isInteger(port) || port < 1 || port > 65_535) throw invalid('the port must be from 1 to 65535')
     if (!/^[a-z]+\/[a-z0-9.-]+$/.test(object)) throw invalid('the object must have the form kind/name')
     for (const other of this.#forwards.values()) {
@@ -26,6 +31,7 @@ export class PortForwards {
       this.#notify()
     }
     let output = ''
+    let isOpening = false
     const receive = (event: LoginEvent): void => {
       if (event.type === 'unreachable') return update({ error: event.reason })
       if (event.type === 'blocked') return
@@ -34,15 +40,25 @@ export class PortForwards {
         return update({ error: lastLine || 'The connection was lost' })
       }
       output = (output + Buffer.from(event.bytes).toString()).slice(-2_000)
-      const url = /(https?:\/\/127\.0\.0\.1:\d+\/)\n/.exec(output)?.[1]
-      if (url && !this.#forwards.get(id)?.url) update({ url })
+      const local = /Forwarding from 127\.0\.0\.1:(\d+) -> (\d+)\n/.exec(output)
+      // The line after those says where the port is, or that it waits for a click, which this call was.
+      if (!local || isOpening || !/on this computer.*\n/.test(output)) return
+      isOpening = true
+      const scheme = schemeOfPort(Number(local[2]))
+      const settle = (state: Pick<PortForward, 'url' | 'error'>): void => {
+        if (this.#forwards.has(id) && !this.#forwards.get(id)?.error) update(state)
+      }
+      thread.call('forward.open', { id: listenerPortId(machine, Number(local[1])) }).then(
+        (opened) => settle({ url: `${scheme}://127.0.0.1:${opened}/` }),
+        (error: Error) => settle({ error: error.message }),
+      )
     }
     const flags = ['--kubeconfig=/etc/kubernetes/admin.conf', `--namespace=${namespace}`]
     const argv = ['kubectl', 'port-forward', ...flags, object, `:${port}`]
     update({})
     const stop = (thread as unknown as ConsoleBridge).listen(
       'console.login',
-      { type: 'open', id, machine: '', argv, tty: false, stdin: false },
+      { type: 'open', id, machine, argv, tty: false, stdin: false },
       receive,
       () => this.stop(id),
     )

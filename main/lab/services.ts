@@ -176,7 +176,8 @@ export function labServices(
       ...checkpointCalls(current, shell.chooseSavePath),
       ...trash,
       'trash.bringBack': async (request) => reopenAfter(await trash['trash.bringBack'](request), all.calls),
-      'forward.start': (target) => (forwards().start(thread(), target), null),
+      'forward.open': relayCall('forward.open'),
+      'forward.start': (target) => (forwards().start(thread(), current.lab.state.nodes[0]!, target), null),
       'forward.stop': ({ id }) => (forwards().stop(id), null),
       ...workspaceCalls(() => current.lab.workspace),
       ...exampleCalls(() => current.lab),
@@ -264,6 +265,7 @@ export function labServices(
       'traffic.state': relayStream('traffic.state'),
       'routing.state': relayStream('routing.state'),
       'terminal.output': ({ id, viewer }, emit, end) => terminals().listen(id, emit, end, viewer),
+      'forward.ports': relayStream('forward.ports'),
       'forward.state': (_, emit) => forwards().listen(emit),
       'lab.state': (_, emit) => {
         // Recorded here, so that a headless run does not change what the window opens next.

@@ -257,6 +257,7 @@ export function fakeLab(
       'files.save': unsupported,
       'files.classCsv': unsupported,
       'files.close': () => null,
+      'forward.open': () => 0,
       'forward.start': unsupported,
       'forward.stop': unsupported,
       'example.editedFiles': unsupported,
@@ -488,6 +489,7 @@ export function fakeLab(
         return () => outputs.delete(id)
       },
       'picture.state': once({ corrections: [] }),
+      'forward.ports': once([]),
       'forward.state': once([]),
       'branch.state': once({ allowed: true }),
       'rehearsal.state': once({}),

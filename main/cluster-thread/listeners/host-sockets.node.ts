@@ -1,6 +1,11 @@
 /** All of a cluster's real sockets. A host without any replaces this module. */
+import { unwatchFile, watchFile } from 'node:fs'
+import { join } from 'node:path'
 import type { Cluster } from '../../cluster/cluster.ts'
 import { openConsole } from '../../cluster/console/console.node.ts'
+import type { HostPorts } from '../host-ports.ts'
+import { isUntrusted } from '../lab-ports.node.ts'
+import { untrustedFile } from '../storage-layout.ts'
 import type { ThreadOptions } from '../thread.ts'
 import { openApiListener } from './api-listener.node.ts'
 import type { EtcdAccess, EtcdEndpoints } from './etcd-listener.node.ts'
@@ -26,12 +31,17 @@ export interface HostSockets {
 }
 
 /** Rejects if the API server's port cannot be bound. */
-export async function openHostSockets(cluster: Cluster, options: ThreadOptions): Promise<HostSockets | undefined> {
+export async function openHostSockets(
+  cluster: Cluster,
+  options: ThreadOptions,
+  hostPorts: HostPorts,
+): Promise<HostSockets | undefined> {
   const pki = loadPortKeys(options)
   // Anyone can compute a replay's keys from its seed, so no other credential could be admitted.
   const api = await openApiListener(cluster, pki, options.port, options.isReplay)
   const console = await openConsole(cluster)
-  const forwarders = openPortForwarders(cluster, (line) => process.stderr.write(`orrery: ${line}\n`))
+  const forwarders = openPortForwarders(cluster, hostPorts, (line) => process.stderr.write(`orrery: ${line}\n`))
+  const unwatch = whenTrusted(options, () => hostPorts.openAll())
   let etcd: EtcdEndpoints | undefined
   return {
     access: { port: api.port, kubeconfig: api.kubeconfig, console: { url: console.url, token: console.token } },
@@ -42,7 +52,18 @@ export async function openHostSockets(cluster: Cluster, options: ThreadOptions):
     },
     close() {
       etcd?.close()
-      return Promise.all([api.close(), console.close(), forwarders.close()])
+      unwatch()
+      forwarders.close()
+      return Promise.all([api.close(), console.close()])
     },
   }
+}
+
+/** Polls, because another process may trust the lab. Returns the function that stops it. */
+function whenTrusted(options: ThreadOptions, trusted: () => void): () => void {
+  if (!isUntrusted(options)) return () => {}
+  const path = join(options.folder, untrustedFile)
+  const check = (): void => void (isUntrusted(options) || trusted())
+  watchFile(path, { interval: 1_000, persistent: false }, check)
+  return () => unwatchFile(path, check)
 }

@@ -4,11 +4,11 @@ import { beginsHandshake, TlsEnd } from '../../control-plane/apiserver/listener/
 import type { Endpoint } from '../../kernel/network/connection.ts'
 import { openGate } from '../../kernel/output-gate.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
-import type { PublishPort } from '../../node-commands/clients/listening.ts'
+import type { PublishedPort } from '../../node-commands/clients/listening.ts'
 import { trafficLabel, type TrafficInput, type TrafficListener } from '../../cluster/external-input/external-traffic.ts'
 
 /** Forwards a port on the host's 127.0.0.1 to an address in the simulated network. */
-export interface PortForwarder {
+interface PortForwarder {
   /** 0 until the port is bound. */
   readonly port: number
   close(): Promise<void>
@@ -28,21 +28,16 @@ let nextId = 1
 /** A UDP flow expires after being idle for this long. */
 const idleMs = 60_000
 
-export function openPortForwarder(cluster: Cluster, options: PortForwarderOptions, opened: () => void): PortForwarder {
-  return options.protocol === 'udp'
-    ? openUdpForwarder(cluster, options, opened)
-    : openTcpForwarder(cluster, options, opened)
+export function openPortForwarder(cluster: Cluster, options: PortForwarderOptions): PublishedPort {
+  const open = options.protocol === 'udp' ? openUdpForwarder : openTcpForwarder
+  let forwarder: PortForwarder
+  const port = new Promise<number>((resolve) => (forwarder = open(cluster, options, () => resolve(forwarder.port))))
+  return { port, close: () => void (forwarder.port === 0 ? port.then(() => forwarder.close()) : forwarder.close()) }
 }
 
 /** Publishes a node's listener on the host, on the same port if that is free. */
-export function publishPort(cluster: Cluster, machine: string, to: Endpoint): ReturnType<PublishPort> {
-  let forwarder: PortForwarder
-  const port = new Promise<number>((resolve) => {
-    forwarder = openPortForwarder(cluster, { protocol: 'tcp', hostPort: to.port, to: () => to, machine }, () =>
-      resolve(forwarder.port),
-    )
-  })
-  return { port, close: () => void port.then(() => forwarder.close()) }
+export function publishPort(cluster: Cluster, machine: string, to: Endpoint): PublishedPort {
+  return openPortForwarder(cluster, { protocol: 'tcp', hostPort: to.port, to: () => to, machine })
 }
 
 /** Enters forwarded traffic as a recorded input. */

@@ -1,6 +1,8 @@
 import type { Cluster } from '../../cluster/cluster.ts'
 import { mappedPorts } from '../../cluster/nodes/kind-nodes.ts'
-import { openPortForwarder, type PortForwarder } from './port-forwarder.node.ts'
+import { awaitingClick, type PublishedPort } from '../../node-commands/clients/listening.ts'
+import type { HostPorts } from '../host-ports.ts'
+import { openPortForwarder } from './port-forwarder.node.ts'
 import { nodePortsOf, nodePortEndpoint } from './node-ports.ts'
 
 /**
@@ -9,7 +11,7 @@ import { nodePortsOf, nodePortEndpoint } from './node-ports.ts'
  * so that its address is predictable.
  */
 export interface PortForwarders {
-  close(): Promise<void>
+  close(): void
 }
 
 interface Wanted {
@@ -17,23 +19,35 @@ interface Wanted {
   readonly what: string
   readonly protocol: 'tcp' | 'udp'
   readonly hostPort: number
+  readonly nodePort?: number
   readonly to: () => { readonly address: string; readonly port: number } | undefined
   readonly balancer?: { readonly name: string; readonly port: number }
   readonly isMapping?: true
 }
 
+interface Forwarder {
+  readonly wanted: Wanted
+  readonly published: PublishedPort
+  /** Set once it is open. */
+  port?: number
+}
+
 /** The most node ports that are forwarded. A test may create thousands. */
 const nodePortsMax = 200
 
-export function openPortForwarders(cluster: Cluster, log: (line: string) => void = () => {}): PortForwarders {
-  const forwarders = new Map<string, { readonly forwarder: PortForwarder; readonly wanted: Wanted }>()
+export function openPortForwarders(
+  cluster: Cluster,
+  hostPorts: HostPorts,
+  log: (line: string) => void,
+): PortForwarders {
+  const forwarders = new Map<string, Forwarder>()
   const provider = cluster.cloud?.provider
 
   const publish = (balancer: string): void => {
     if (!provider) return
-    const ports = [...forwarders.values()]
-      .filter(({ forwarder, wanted }) => wanted.balancer?.name === balancer && forwarder.port !== 0)
-      .map(({ forwarder, wanted }) => ({ port: wanted.balancer!.port, hostPort: forwarder.port }))
+    const ports = [...forwarders.values()].flatMap(({ wanted, port }) =>
+      wanted.balancer?.name === balancer && port ? { port: wanted.balancer.port, hostPort: port } : [],
+    )
     if (ports.length === 0) provider.hostPorts.delete(balancer)
     else provider.hostPorts.set(balancer, ports)
     provider.notifyChanged()
@@ -41,7 +55,7 @@ export function openPortForwarders(cluster: Cluster, log: (line: string) => void
 
   const mapped = mappedPorts(cluster.options.spec).map(({ node, protocol, hostPort, to }, index): [string, Wanted] => [
     `mapping ${index}`,
-    { what: `port ${to.port} of ${node}`, protocol, hostPort, to: () => to, isMapping: true },
+    { what: `port ${to.port} of ${node}`, protocol, hostPort, nodePort: to.port, to: () => to, isMapping: true },
   ])
 
   const wantedNow = (): Map<string, Wanted> => {
@@ -52,12 +66,18 @@ export function openPortForwarders(cluster: Cluster, log: (line: string) => void
           what: `load balancer of ${description}: ${address}:${port}`,
           protocol: protocol === 'UDP' ? 'udp' : 'tcp',
           hostPort: nodePort,
+          nodePort,
           to: () => ({ address, port }),
           balancer: { name, port },
         },
       ]),
     )
-    const served = new Set([...mapped, ...balanced].map(([, { protocol, hostPort }]) => `${protocol} ${hostPort}`))
+    // A mapping that has a node port's number may lead somewhere else.
+    const served = new Set(
+      [...mapped, ...balanced].flatMap(([, { protocol, hostPort, nodePort }]) =>
+        hostPort === nodePort ? `${protocol} ${nodePort}` : [],
+      ),
+    )
     const plain = nodePortsOf(cluster.machines.values())
       .filter(({ protocol, nodePort }) => !served.has(`${protocol} ${nodePort}`))
       .slice(0, nodePortsMax)
@@ -67,32 +87,46 @@ export function openPortForwarders(cluster: Cluster, log: (line: string) => void
           what: `node port of ${each.service}: ${each.nodePort}`,
           protocol: each.protocol,
           hostPort: each.nodePort,
+          nodePort: each.nodePort,
           to: () => nodePortEndpoint(cluster.machines.values(), each),
         },
       ])
     return new Map([...mapped, ...balanced, ...plain])
   }
 
+  const add = (id: string, wanted: Wanted): void => {
+    const { what, protocol, hostPort, nodePort, balancer } = wanted
+    const onOpen = (port: number): void => {
+      const forwarder = forwarders.get(id)
+      if (forwarder?.wanted !== wanted) return
+      forwarder.port = port
+      if (balancer) publish(balancer.name)
+      if (wanted.isMapping) noteHostPort(cluster, wanted, port)
+      // A node port that is forwarded under its own number is not logged.
+      if (balancer || port !== hostPort) log(`${what} is at ${protocol === 'udp' ? 'udp' : 'http'}://127.0.0.1:${port}`)
+    }
+    const published = hostPorts.add({ id, what, protocol, wanted: hostPort, nodePort }, () => {
+      const opened = openPortForwarder(cluster, wanted)
+      void opened.port.then(onOpen)
+      return opened
+    })
+    forwarders.set(id, { wanted, published })
+    void published.port.then((port) => {
+      if (port === awaitingClick)
+        log(`${what} is closed, because the lab is untrusted; open it under Labs, or run "orrery lab trust NAME"`)
+    })
+  }
+
   const reconcile = (): void => {
     const wanted = wantedNow()
-    for (const [key, { forwarder, wanted: was }] of forwarders) {
-      if (wanted.has(key)) continue
+    for (const [key, { published, wanted: was }] of forwarders) {
+      // A click allows the port for one Service, not for the next one that gets its number.
+      if (wanted.get(key)?.what === was.what && wanted.get(key)?.nodePort === was.nodePort) continue
       forwarders.delete(key)
-      void forwarder.close()
+      published.close()
       if (was.balancer) publish(was.balancer.name)
     }
-    for (const [key, each] of wanted) {
-      if (forwarders.has(key)) continue
-      const forwarder = openPortForwarder(cluster, each, () => {
-        if (forwarders.get(key)?.forwarder !== forwarder) return
-        if (each.balancer) publish(each.balancer.name)
-        if (each.isMapping) noteHostPort(cluster, each, forwarder.port)
-        // A node port that is forwarded under its own number is not logged.
-        if (each.balancer || forwarder.port !== each.hostPort)
-          log(`${each.what} is at ${each.protocol === 'udp' ? 'udp://' : 'http://'}127.0.0.1:${forwarder.port}`)
-      })
-      forwarders.set(key, { forwarder, wanted: each })
-    }
+    for (const [key, each] of wanted) if (!forwarders.has(key)) add(key, each)
   }
   const forget = [
     provider?.onChange(reconcile),
@@ -103,9 +137,9 @@ export function openPortForwarders(cluster: Cluster, log: (line: string) => void
   ]
   reconcile()
   return {
-    close: async () => {
+    close: () => {
       for (const stop of forget) stop?.()
-      await Promise.all([...forwarders.values()].map(({ forwarder }) => forwarder.close()))
+      for (const { published } of forwarders.values()) published.close()
       forwarders.clear()
     },
   }

@@ -282,6 +282,7 @@ export class ClusterNode {
         host: this.host,
         nodes: this.#dependencies.labNodes,
         version: this.#dependencies.clusterVersion,
+        findNodePort: this.#options.findNodePort,
         docker: (await this.#containerTools.load()).dockerEngine,
       }),
     )

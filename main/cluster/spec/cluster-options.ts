@@ -10,7 +10,7 @@ import type { StartRandomness } from '../../kernel/random.ts'
 import type { CatalogueData } from '../../node/runtime/images/catalogue.ts'
 import type { UnknownImagePolicy } from '../../node/runtime/images/remote/lab-registries.ts'
 import type { SharedFolder } from '../../node/runtime/files/shared-folder.ts'
-import type { PublishPort } from '../../node-commands/clients/listening.ts'
+import type { FindNodePort, PublishPort } from '../../node-commands/clients/listening.ts'
 import type { ClusterSpec } from './spec.ts'
 
 export interface ClusterOptions {
@@ -53,6 +53,8 @@ export interface ClusterOptions {
   readonly workspace?: SharedFolder
   /** Opens a host port for `kubectl port-forward` and `proxy`. If absent, they listen on the node only. */
   readonly publishPort?: PublishPort
+  /** If absent, no node port is open on the host. */
+  readonly findNodePort?: FindNodePort
   /** Tells the user what was repaired in a stored lab. */
   readonly warn?: (message: string) => void
   /** A safe start: only the cluster's own containers run. */

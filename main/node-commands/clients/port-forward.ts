@@ -1,3 +1,4 @@
+import { schemeOfPort } from '../../../preload/contract/port-forward.ts'
 import { CliError } from '../../cli/common/cli-error.ts'
 import { mistakeOf, withMistake, type Mistake } from '../../cli/common/mistake.ts'
 import type { CommandContext } from '../../cli/kubectl/command.ts'
@@ -45,8 +46,7 @@ export async function forwardPorts(
     }
     if (first) {
       listening = true
-      const scheme = [443, 8443].includes(port.remote) ? 'https' : 'http'
-      streams.err(await hostLink(context, publish, first, { scheme }))
+      streams.err(await hostLink(context, publish, first, { scheme: schemeOfPort(port.remote) }))
     } else streams.err(`Unable to listen on port ${port.local}: ${failures.join('; ')}\n`)
   }
   if (!listening) {

@@ -1,5 +1,6 @@
 import type { KubeObject } from '../../api/machinery/object.ts'
 import type { RuntimeIdentityName } from '../../node/runtime/identity.ts'
+import type { FindNodePort } from '../clients/listening.ts'
 import type { Engine } from '../docker/engine/invocation.ts'
 import type { ImageNode } from '../docker/engine/node-images.ts'
 import type { Host } from '../host/host.ts'
@@ -55,6 +56,7 @@ export interface LabEnvironment {
   readonly nodes: () => readonly LabNode[]
   /** The cluster's Kubernetes version. */
   readonly version: () => string
+  readonly findNodePort: FindNodePort | undefined
   readonly addons: (send: SendRequest, pause: () => Promise<unknown>) => LabAddons
   readonly objects: (send: SendRequest, pause: () => Promise<unknown>) => LabObjects
   /** Throws if no lab can be created from the configuration. */

@@ -18,6 +18,7 @@ import { useAppCommands } from '../../shared/stores/app-commands.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { overlay } from '../../shared/stores/overlay.ts'
 import { useBranches } from '../../shared/stores/branches.ts'
+import { isOffered } from '../../shared/bridge/availability.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { hostHas, whyMissing } from '../../shared/bridge/host.ts'
 import { chooseAndOpen } from '../files/open.ts'
@@ -27,6 +28,7 @@ import { creating } from './labs.ts'
 import { askToCreateLab } from './leave-lab.ts'
 import NewLabForm from './NewLabForm.vue'
 import RecentlyDeleted from './RecentlyDeleted.vue'
+import RequestedPorts from './RequestedPorts.vue'
 
 /** The list is polled, because other processes also create, open and delete labs. */
 const refreshMs = 2_000
@@ -121,6 +123,7 @@ useIntervalFn(() => void refresh(), refreshMs)
         </DialogDescription>
         <p v-if="error" class="problem selectable" role="alert">{{ error }}</p>
         <div class="scroller">
+          <RequestedPorts v-if="!creating && isOffered('forward.ports') && hostHas('hostPorts')" />
           <fieldset :disabled="busy">
             <NewLabForm v-if="creating" :initial="creating" :labs="labs" @create="create" @cancel="showForm(false)" />
             <ul v-else-if="labs.length > 0">

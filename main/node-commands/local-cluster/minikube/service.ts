@@ -1,4 +1,5 @@
-import type { Pod, Service } from '../../../api/generated/types.ts'
+import type { Pod, Service, ServicePort } from '../../../api/generated/types.ts'
+import { awaitingClick, awaitingClickAdvice, readHostPort, withheldPort } from '../../clients/listening.ts'
 import { renderTemplate } from '../../crictl/template.ts'
 import { adminApi, type Api } from '../api.ts'
 import type { Call, Command } from '../command.ts'
@@ -67,6 +68,21 @@ async function awaitPods({ context, flags }: Call, api: Api, { metadata, spec }:
   }
 }
 
+/** Says how the user's browser reaches a node port, which moves if its number is taken on the host. */
+async function browserAdvice({ context, lab }: Call, { nodePort = 0, protocol = 'TCP' }: ServicePort): Promise<string> {
+  const { findNodePort } = lab
+  const find = async (): Promise<number> =>
+    findNodePort ? readHostPort(context, findNodePort(protocol.toLowerCase(), nodePort)) : 0
+  let port = await find()
+  // The port opens once kube-proxy has a rule for it.
+  if (port === 0 && findNodePort) port = await context.sleep(proxySyncMs).then(find)
+  if (port === withheldPort) return 'It opens no browser.'
+  if (port === awaitingClick) return `It opens no browser. ${awaitingClickAdvice}`
+  if (port === 0) return 'It opens no browser, and the port is not open on this computer.'
+  const moved = port === nodePort ? '' : ` Port ${nodePort} is already in use on this computer.`
+  return `It opens no browser: in yours, use 127.0.0.1:${port}.${moved}`
+}
+
 async function show(call: Call): Promise<void> {
   const { args, flags, lab, print, sayOnce } = call
   if ((args.length === 0) !== flags.bool('all')) throw exiting('MK_USAGE', 'You must specify service name(s) or --all')
@@ -84,13 +100,13 @@ async function show(call: Call): Promise<void> {
   for (const service of services) {
     const { name } = service.metadata
     const { clusterIP, ports = [] } = service.spec ?? {}
-    const nodePort = ports.find((port) => port.nodePort)?.nodePort
+    const nodePort = ports.find((port) => port.nodePort)
     const urls = urlsOf(call, service, nodePort || clusterIP === 'None' ? undefined : clusterIP)
     const isRunning = urls.URLs.length === 0 || (await awaitPods(call, api, service))
     if (nodePort)
       sayOnce(
         `minikube service gives ${name}'s node port on ${lab.nodes()[0]!.name}, for this terminal. ` +
-          `It opens no browser: in yours, use 127.0.0.1:${nodePort}.`,
+          (await browserAdvice(call, nodePort)),
       )
     else if (urls.URLs.length > 0)
       sayOnce(

@@ -6,8 +6,7 @@ import { useToasts } from '../../../shared/stores/toasts.ts'
 import { call } from '../../../shared/bridge/bridge.ts'
 import { useLatest } from '../../../shared/bridge/stream.ts'
 import StateMark from '../../../shared/design/StateMark.vue'
-import { hostHas } from '../../../shared/bridge/host.ts'
-import { openLink } from '../../../shared/bridge/open-link.ts'
+import HostLink from './HostLink.vue'
 
 /** The port forwards of one object, or all of them. */
 const props = defineProps<{ only?: { readonly namespace: string; readonly object: string } }>()
@@ -19,12 +18,6 @@ const forwards = computed(() =>
   ),
 )
 
-function open(event: Event, url: string): void {
-  if (!hostHas('nativeWindow')) return
-  event.preventDefault()
-  openLink(url).catch((error: unknown) => toasts.failure('The browser did not open', error))
-}
-
 function stop(id: number): void {
   call('forward.stop', { id }).catch((error: unknown) => toasts.failure('The port forward did not stop', error))
 }
@@ -35,7 +28,7 @@ function stop(id: number): void {
     <li v-for="{ id, url, error, object, namespace, port } in forwards" :key="id">
       <StateMark :mark="url ? 'running' : error ? 'failed' : 'pending'" :size="10" />
       <p class="fact selectable">
-        <a v-if="url" :href="url" target="_blank" rel="noreferrer" @click="open($event, url)">{{ url }}</a>
+        <HostLink v-if="url" :url="url" />
         <template v-else>{{ error ? 'Ended' : time.paused ? 'Starts when the clock resumes' : 'Starting' }}</template>
         → {{ only ? port : `${object}:${port} in ${namespace}` }}
         <span v-if="error" class="error">{{ error }}</span>
@@ -58,9 +51,6 @@ li {
   gap: 8px;
   padding: 3px 3px 3px 0;
   overflow-wrap: anywhere;
-}
-a {
-  text-decoration: underline;
 }
 .error {
   display: block;
