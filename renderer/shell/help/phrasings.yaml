@@ -330,7 +330,7 @@ administration/replace-a-member: etcd quorum lost
 component-configuration/change-a-components-flag: edit a static pod manifest, api server flags, kubelet configuration,
   turn on audit logging, enable an admission plugin, set a feature gate
 component-configuration/credentials-from-your-computer: log in as another user, service account token from outside,
-  oidc, access from this computer setting, can other users reach my lab
+  oidc, port refuses my token, can other users reach my lab
 component-configuration/encryption-at-rest: encrypt secrets, EncryptionConfiguration
 component-configuration/coredns: edit the Corefile, custom dns
 component-configuration/container-security: securityContext, capabilities, run as non root, harden a pod

@@ -6,6 +6,7 @@ import { gunzipSync } from 'node:zlib'
 import { afterAll, afterEach, expect, test, vi } from 'vitest'
 import { ExamStore } from '../../../main/lab/lessons/exam/store.ts'
 import { fixturePlan } from '../../../main/lab/lessons/exam/testing/fixtures.ts'
+import { LabStore } from '../../../main/lab/store/lab-store.ts'
 import type { Bridge } from '../../../preload/contract/bridge.ts'
 import type { LabState } from '../../../preload/contract/lab.ts'
 import { runInSequence } from '../../support/sequence.ts'
@@ -128,7 +129,7 @@ test('a lab accepts a CA that its own openssl made, until the lab is duplicated'
   expect(await credentials()).toEqual(defaultPort)
   const kubeconfig = readFileSync(lab!.facts.kubeconfig, 'utf8')
   await stop()
-  await ok('lab', 'duplicate', 'openssl', 'copy')
+  await new LabStore(home).duplicate('openssl', 'copy')
   for (const each of ['openssl', 'copy']) {
     await start(each)
     expect(await credentials(), each).toEqual(copiedPort)
