@@ -63,6 +63,7 @@ test("a save keeps another process's changes, removals and entries", () => {
 })
 
 test('a file with a setting of an earlier release opens', () => {
+  new SettingsFile(path).set({})
   writeFileSync(path, '{"labCredentialsOnly": true, "theme": "dark"}')
   expect(settingsWarning(path)).toBeUndefined()
   expect(new SettingsFile(path).set({ welcomed: true })).toMatchObject({ theme: 'dark', welcomed: true })
