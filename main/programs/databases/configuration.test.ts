@@ -109,7 +109,7 @@ test('PostgreSQL logs refused logins', async () => {
   expect(log()).toMatch(/FATAL: {2}password authentication failed for user "postgres"\n.*DETAIL: {2}Connection matched/)
   expect(log()).toContain('DETAIL:  Role "nobody" does not exist.')
   expect(log()).toContain('FATAL:  database "none" does not exist')
-  expect(await sh("psql -U postgres -c 'show max_connections'")).toContain('with a configured value is not simulated')
+  expect(await sh("psql -U postgres -Atc 'show max_connections'")).toBe('50\n')
   expect(await sh("psql -U postgres -c '\\copy t from a' -c '\\invented'")).toMatch(/^invalid command \\invented/)
   expect(notes()).toContain("psql's \\copy")
   expect(notes()).toContain('the PostgreSQL parameter max_connections')

@@ -41,6 +41,8 @@ let growthBytes = 0
 
 let server
 let database
+/** The server's parameters, as pairs. Each new backend gets them. */
+let parameters = []
 /** Files of the write-ahead log with pages that nobody has kept yet. */
 const fresh = new Set()
 
@@ -238,20 +240,24 @@ function logged() {
   return Buffer.concat([length, bytes])
 }
 
-async function answer({ now, seed, open, use, messages = [], checkpoint: isCheckpoint }) {
+async function answer({ now, seed, open, use, configure, messages = [], checkpoint: isCheckpoint }) {
   time = now
   passed = asked = growthBytes = 0
   if (open) {
     random = seed
     await start(open.database, await filesOf(open.kept && Buffer.from(open.kept), open.log && Buffer.from(open.log)))
   }
+  const invalid = configure && setParameters(server.Module, (parameters = configure))
+  if (invalid) return { invalid }
+  const reported = configure && reportedParameters(server.Module)
   if (use !== undefined && use !== database) {
     checkpoint()
     const files = new Map([...nodesIn(rootOf(server))].map(([path, node]) => [path, node.usedBytes === undefined ? undefined : { bytes: bytesOf(node), history: historyOf(node) }]))
     await start(use, files)
+    setParameters(server.Module, parameters)
   }
   const answers = messages.map((message) => server.execProtocolRawSync(message))
-  return { answers, passedMs: Math.round(passed), ...(isCheckpoint ? { kept: whole() } : { log: logged() }) }
+  return { answers, reported, passedMs: Math.round(passed), ...(isCheckpoint ? { kept: whole() } : { log: logged() }) }
 }
 
 parentPort.on('message', (message) => {

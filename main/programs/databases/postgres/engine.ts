@@ -1,6 +1,7 @@
 import type { HostThread } from '../../../kernel/host.ts'
 import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
+import parameterSource from './engine-parameters.cjs?raw'
 import source from './engine.cjs?raw'
 import { messagesIn, query, valuesOf } from './messages.ts'
 import pageCodec from './page-codec.cjs?raw'
@@ -22,7 +23,13 @@ interface Reply {
   readonly passedMs: number
   readonly kept?: Uint8Array
   readonly log?: Uint8Array
+  readonly reported?: Readonly<Record<string, string>>
+  /** If set, the backend has run no message. */
+  readonly invalid?: readonly [name: string, value: string]
 }
+
+/** The backend has rejected the value of one of the server's parameters. */
+export class InvalidParameter extends Error {}
 
 /**
  * The real PostgreSQL engine, in a host thread (`main/programs/databases/postgres/engine.cjs`). It starts on first use,
@@ -42,6 +49,11 @@ export class Engine {
   backend = 0
   #database = 'postgres'
   #turn: Promise<unknown> = Promise.resolve()
+  #parameters: ReadonlyMap<string, string> = new Map()
+  /** The thread that has those parameters. */
+  #configured: HostThread | undefined
+  /** The values that a client is told at login. They are known once the backend has run. */
+  reported: Readonly<Record<string, string>> = {}
   #idleTimer: { cancel(): void } | undefined
 
   constructor(context: ProcessContext, folder: string, first: () => readonly string[]) {
@@ -52,6 +64,12 @@ export class Engine {
 
   get hasData(): boolean {
     return this.#context.files.exists(this.#files.kept)
+  }
+
+  /** Sets the server's parameters, from the next request on. */
+  configure(parameters: ReadonlyMap<string, string>): void {
+    this.#parameters = parameters
+    this.#configured = undefined
   }
 
   /** Starts the thread of a new server before its first use, and writes nothing. Rejects only if it is refused. */
@@ -130,7 +148,7 @@ export class Engine {
   async #open(database: string): Promise<void> {
     const { files, stack, scope, random } = this.#context
     const read = (path: string): Uint8Array | undefined => (files.exists(path) ? files.read(path) : undefined)
-    const thread = stack.network.kernel.thread(pageCodec + source, 'PostgreSQL')
+    const thread = stack.network.kernel.thread(pageCodec + parameterSource + source, 'PostgreSQL')
     this.#thread = thread
     scope.onClose(() => thread.end())
     this.#database = database
@@ -165,16 +183,25 @@ export class Engine {
 
   async #request(request: object, fromClient = false): Promise<Reply> {
     const thread = this.#thread!
-    const answer = thread.request({ now: this.#context.clock.now(), ...request }, limitMs)
+    const configure = this.#configured === thread ? undefined : [...this.#parameters]
+    this.#configured = thread
+    const answer = thread.request({ now: this.#context.clock.now(), configure, ...request }, limitMs)
     const { kernel } = this.#context.stack.network
     if (!fromClient) kernel.hold(answer)
     const settled = answer.then(
-      (reply) => reply as Reply,
+      (value) => {
+        const reply = value as Reply
+        const [name, text] = reply.invalid ?? []
+        return name === undefined ? reply : new InvalidParameter(`invalid value for parameter "${name}": "${text}"`)
+      },
       (error: Error) => error,
     )
     const outcome = await threadReply(this.#context, settled, statementMs)
     const reply = memoryRefusal(this.#context, outcome) ?? outcome
-    if (!(reply instanceof Error)) return reply
+    if (!(reply instanceof Error)) {
+      this.reported = reply.reported ?? this.reported
+      return reply
+    }
     thread.end()
     if (this.#thread === thread) this.#thread = undefined
     throw reply

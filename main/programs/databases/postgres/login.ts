@@ -166,18 +166,15 @@ export async function logIn(
   )
   const pid = nextPid()
   const key = Math.floor(login.random() * 2 ** 31)
+  const { reported } = login.turns.engine
   const facts: Readonly<Record<string, string>> = {
     in_hot_standby: 'off',
     integer_datetimes: 'on',
-    TimeZone: rest.TimeZone ?? rest.timezone ?? 'Etc/UTC',
-    IntervalStyle: 'postgres',
-    search_path: '"$user", public',
+    ...reported,
+    TimeZone: rest.TimeZone ?? rest.timezone ?? reported.TimeZone!,
     is_superuser: role.superuser ? 'on' : 'off',
     application_name: rest.application_name ?? '',
     default_transaction_read_only: 'off',
-    scram_iterations: '4096',
-    DateStyle: 'ISO, MDY',
-    standard_conforming_strings: 'on',
     session_authorization: user,
     client_encoding: 'UTF8',
     server_version: login.version,

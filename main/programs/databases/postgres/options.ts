@@ -35,8 +35,8 @@ export const pgIsReadyOptions: OptionTable = {
 
 /** The server's options. `--NAME=VALUE` is read as `-c NAME=VALUE`. */
 export const postgresOptions: OptionTable = {
-  simulated: '-c= -D= -h= -p= -V,--version',
-  noEffect: '-B= -F -i -k= -N= -S= -f= -n -P -T -W=',
+  simulated: '-B= -c= -D= -h= -k= -N= -p= -S= -V,--version',
+  noEffect: '-F -i -f= -n -P -T -W=',
   notSimulated: '-C= -d= -e -l -s -O -t= -E -j -r= --describe-config --single --boot --check',
   help: '-?,--help',
   exact: true,

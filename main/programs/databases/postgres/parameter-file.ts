@@ -34,7 +34,7 @@ export function readParameterFile(
         /^([\w.]+)(?:\s*=\s*|\s+)(?:'((?:[^'\\]|\\.|'')*)'|([^\s#'=]+))\s*(?:#.*)?$/.exec(text) ?? []
       if (written === undefined) return `syntax error in file "${file}" line ${index + 1}`
       const name = written.toLowerCase()
-      const value = quoted ?? bare!
+      const value = quoted?.replace(/''|\\(['\\])/g, (_, escaped = "'") => escaped as string) ?? bare!
       if (!admitParameter(context, name, value))
         return `unrecognized configuration parameter "${written}" in file "${file}" line ${index + 1}`
       if (!name.startsWith('include')) {

@@ -4,7 +4,10 @@ import type { DirectiveTable } from '../directive-table.ts'
 export const postgresParameters: DirectiveTable = {
   kind: 'the PostgreSQL parameter',
   simulated: `
-    listen_addresses port data_directory config_file hba_file include include_if_exists include_dir`,
+    listen_addresses port data_directory config_file hba_file include include_if_exists include_dir timezone datestyle
+    intervalstyle search_path default_transaction_isolation client_min_messages bytea_output standard_conforming_strings
+    array_nulls transform_null_equals row_security check_function_bodies quote_all_identifiers extra_float_digits
+    default_text_search_config`,
   notSimulated: `
     ssl=off default_transaction_read_only=off transaction_read_only=off archive_mode=off primary_conninfo=
     restore_command= synchronous_standby_names= allow_alter_system=on db_user_namespace=off
@@ -12,13 +15,9 @@ export const postgresParameters: DirectiveTable = {
   noted: `
     logging_collector=off log_destination=stderr log_connections=off| log_disconnections=off log_statement=none
     log_duration=off log_min_duration_statement=-1 log_line_prefix=%m~[%p]~ log_min_messages=warning
-    log_timezone=UTC|Etc/UTC|GMT timezone=UTC|Etc/UTC|GMT datestyle=iso,~mdy intervalstyle=postgres
-    search_path="$user",~public statement_timeout=0 lock_timeout=0 transaction_timeout=0 idle_session_timeout=0
+    log_timezone=UTC|Etc/UTC|GMT statement_timeout=0 lock_timeout=0 transaction_timeout=0 idle_session_timeout=0
     idle_in_transaction_session_timeout=0 shared_preload_libraries= session_preload_libraries=
-    local_preload_libraries= default_transaction_isolation=read~committed client_min_messages=notice bytea_output=hex
-    standard_conforming_strings=on array_nulls=on transform_null_equals=off row_security=on check_function_bodies=on
-    quote_all_identifiers=off extra_float_digits=1 client_encoding=UTF8 default_tablespace=
-    default_text_search_config=pg_catalog.english password_encryption=scram-sha-256 exit_on_error=off
+    local_preload_libraries= client_encoding=UTF8 default_tablespace= password_encryption=scram-sha-256 exit_on_error=off
     external_pid_file= max_prepared_transactions=0 wal_level=replica|minimal|hot_standby|archive max_connections=100`,
   noEffect: `
     allow_in_place_tablespaces allow_system_table_mods application_name archive_cleanup_command archive_command

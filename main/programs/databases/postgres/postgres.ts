@@ -3,7 +3,7 @@ import { listenBytes, type ByteStream } from '../../network/byte-stream.ts'
 import { ExecError, type ProcessContext, type Program } from '../../../node/runtime/processes/program.ts'
 import { isLenient } from '../../lib/lenient-flags.ts'
 import { secretOf } from '../secret-variable.ts'
-import { Engine } from './engine.ts'
+import { Engine, InvalidParameter } from './engine.ts'
 import { Accounts, logIn, type LoginContext } from './login.ts'
 import { identifier, literal, message, MessageReader, ProtocolError, report, text, textsOf } from './messages.ts'
 import { Cancelled, Turns } from './session.ts'
@@ -75,7 +75,8 @@ class PostgresServer {
   readonly #engine: Engine
   readonly #streams = new Set<ByteStream>()
   #pids: number
-  #parameters: ReadonlyMap<string, string> = new Map()
+  /** Ends the server with a fatal error. The engine checks the parameters' values, and starts at the first login. */
+  #fail: (problem: string) => void = () => {}
 
   constructor(context: ProcessContext) {
     this.#context = context
@@ -120,6 +121,10 @@ class PostgresServer {
       : readServerOptions(context)
     if (typeof options === 'string' || !('port' in options)) return this.#abort(options)
     if (!(await this.#lock())) return 1
+    this.#configure(options)
+    const failed = new Promise<{ readonly problem: string }>(
+      (resolve) => (this.#fail = (problem) => resolve({ problem })),
+    )
     const stopping = context.untilSignal('TERM', 'INT', 'QUIT')
     context.useMemory(idleBytes)
     context.load(800)
@@ -147,15 +152,15 @@ class PostgresServer {
       const port = portNumber(context.env.get('PGPORT') ?? '') ?? 5432
       const stops: (() => void)[] = []
       bindAll(context, ['127.0.0.1'], port, (address) => stops.push(listenBytes(context, port, accept, address)))
-      const failed = await this.#runScripts(this.#initial)
+      const code = await this.#runScripts(this.#initial)
       for (const stop of stops) stop()
-      if (failed !== 0) return failed
+      if (code !== 0) return code
     }
     if (isNew) await context.stdout.write('\nPostgreSQL init process complete; ready for start up.\n\n')
     // Init scripts may have changed the files.
     const final = readServerOptions(context)
     if (typeof final === 'string' || !('port' in final)) return this.#abort(final)
-    this.#parameters = final.parameters
+    this.#configure(final)
     const mounted = `${bitnamiFolder}/pg_hba.conf`
     const hbaFile = final.parameters.get('hba_file') ?? (this.#isBitnami && files.exists(mounted) ? mounted : undefined)
     const own = `${this.#folder}/pg_hba.conf`
@@ -170,7 +175,8 @@ class PostgresServer {
       return 1
     }
     await this.#log('LOG:  database system is ready to accept connections')
-    await stopping
+    const end = await Promise.race([stopping, failed])
+    if (typeof end === 'object') return this.#abort(end.problem)
     await this.#log('LOG:  received fast shutdown request')
     for (const stream of this.#streams) {
       stream.write(report('FATAL', '57P01', 'terminating connection due to administrator command'))
@@ -180,6 +186,11 @@ class PostgresServer {
     this.#engine.end()
     await this.#log('LOG:  database system is shut down')
     return 0
+  }
+
+  #configure({ parameters, hosts, port }: ServerOptions): void {
+    const defaults = Object.entries({ listen_addresses: hosts.join(','), port: String(port) })
+    this.#engine.configure(new Map([...defaults, ...parameters, ['data_directory', this.#folder]]))
   }
 
   /** postmaster.pid holds only a PID, so a server that cannot see that process takes the file for a stale one. */
@@ -275,7 +286,10 @@ class PostgresServer {
       if (loggedIn) await this.#handleMessages(stream, reader, loggedIn.session)
     } catch (error) {
       if (error instanceof ProtocolError) stream.write(report('FATAL', '08P01', error.message))
-      else if (error instanceof NotSimulatedError) {
+      else if (error instanceof InvalidParameter) {
+        stream.write(report('FATAL', '22023', error.message))
+        this.#fail(error.message)
+      } else if (error instanceof NotSimulatedError) {
         this.#context.notSimulated(error.feature, error.instead, error)
         for (const each of this.#streams) {
           each.write(report('FATAL', '53200', noteText(error)))
@@ -318,12 +332,6 @@ class PostgresServer {
       if (!'QSHF'.includes(type)) continue
       const pause = this.#context.work(0.3)
       if (pause) await pause
-      const shown = type === 'Q' ? /^\s*show\s+(\w+)/i.exec(textsOf(body)[0]!)?.[1]?.toLowerCase() : undefined
-      if (shown !== undefined && this.#parameters.has(shown)) {
-        const note = { feature: `SHOW ${shown} with a configured value`, instead: 'it gives the built-in value' }
-        this.#context.notSimulated(note.feature, note.instead, { ...serversManual, silent: true })
-        stream.write(notice(noteText(note)))
-      }
       if (type === 'Q' && /\bconnection\s+limit\s*(?:=\s*)?\d/i.test(textsOf(body)[0]!)) {
         const note = { feature: "PostgreSQL's CONNECTION LIMIT", instead: 'it is stored, but not enforced' }
         this.#context.notSimulated(note.feature, note.instead, { ...serversManual, silent: true })

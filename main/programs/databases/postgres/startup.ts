@@ -21,13 +21,21 @@ export interface ServerOptions {
 /** Where Bitnami's chart mounts configuration files. */
 export const bitnamiFolder = '/bitnami/postgresql/conf'
 
-const shortOptions: Readonly<Record<string, string>> = { D: 'data_directory', h: 'listen_addresses', p: 'port' }
+const shortOptions: Readonly<Record<string, string>> = {
+  B: 'shared_buffers',
+  D: 'data_directory',
+  h: 'listen_addresses',
+  k: 'unix_socket_directories',
+  N: 'max_connections',
+  p: 'port',
+  S: 'work_mem',
+}
 
 /** Parses server parameters from the command line: `-p 5433`, `-c port=5433` or `--port=5433`. */
 function parametersOf(argv: readonly string[]): Map<string, string> {
   const parameters = new Map<string, string>()
   for (let at = 1; at < argv.length; at++) {
-    const [, letter, attached] = /^-([-cDhp])\s*(.*)$/s.exec(argv[at]!) ?? []
+    const [, letter, attached] = /^-([-cBDhkNpS])\s*(.*)$/s.exec(argv[at]!) ?? []
     if (letter === undefined) continue
     const value = attached || (argv[++at] ?? '')
     const [, name = '', assigned = ''] = /^([^=]*)=(.*)$/s.exec(value) ?? []
