@@ -6,6 +6,7 @@ import { bareSpec, parseSpec } from '../../../main/cluster/spec/spec.ts'
 import { FileBacking } from '../../../main/kernel/disk.node.ts'
 import { runInSequence } from '../../support/sequence.ts'
 import { adminShell, apply, sample } from '../support/admin-shell.ts'
+import { calico } from '../support/calico.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
 
 let lab: SimulatedLab
@@ -179,14 +180,16 @@ nodeRegistration: {kubeletExtraArgs: [{name: max-pods, value: "42"}]}`
     expect(await ok('kubeadm upgrade diff')).not.toMatch(/^[-+]|not simulated/m)
   })
 
-  test('NetworkPolicies work in the new cluster and its pod range', async () => {
+  test('NetworkPolicies work in the new cluster and its pod range, once Calico is installed', async () => {
     const spec = '{podSelector: {}, ingress: [{from: [{podSelector: {matchLabels: {run: a}}}]}]}'
     await ok(await ok('kubeadm token create --print-join-command'), 'controlplane-2')
     await ok(`kubectl run a --image=nginx --expose --port=80 --overrides='{"spec":{"nodeName":"controlplane"}}'
       kubectl run b --image=nginx --expose --port=80; kubectl wait --for=condition=Ready pods --all --timeout=2m`)
     await eventually('kubectl exec b -- curl -fs -m 2 a')
     await ok(apply(`apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: a}\nspec: ${spec}`))
-    await fails('sleep 3; kubectl exec b -- curl -fs -m 2 a')
+    await ok('sleep 3; kubectl exec b -- curl -fs -m 2 a')
+    await ok(calico)
+    await fails('sleep 10; kubectl exec b -- curl -fs -m 2 a')
     await ok('kubectl exec a -- curl -fs -m 2 b')
   })
 
@@ -196,5 +199,9 @@ nodeRegistration: {kubeletExtraArgs: [{name: max-pods, value: "42"}]}`
     expect(await ok('kubectl version')).toContain('Server Version: v1.36.1')
     expect(await ok('kubectl get nodes -o name')).toBe('node/controlplane\nnode/controlplane-2')
     await eventually('dig +short @10.32.0.10 kubernetes.default.svc.cluster.local | grep -x 10.32.0.1')
+    expect(lab.cluster.observer.evidence.view().networkPlugins).toEqual({
+      controlplane: 'calico',
+      'controlplane-2': 'calico',
+    })
   })
 })

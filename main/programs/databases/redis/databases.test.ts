@@ -44,3 +44,14 @@ test('a server with too few databases for its snapshot exits, and leaves the sna
     /configured to handle more than 2 databases\. Exiting zero one two$/,
   )
 })
+
+test("Python's client takes the database from a URL", async () => {
+  const node = new NodeUnderTest()
+  const { ip } = await node.run('redis:8')
+  const { containerId } = await node.run('python', { command: ['sleep', 'infinity'] })
+  const code = `import redis
+redis.from_url('redis://${ip}/1').set('a', 'one')
+print([redis.from_url('redis://${ip}' + end).get('a') for end in ['', '/1', '?db=1']])`
+  const { out } = await node.exec(containerId, 'sh', '-c', 'pip install -q redis; python -c "$0"', code)
+  expect(out).toBe("[None, b'one', b'one']\n")
+})
