@@ -1,10 +1,13 @@
 import fs from 'node:fs'
+import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { beforeEach, expect, test } from 'vitest'
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { Checkpoints } from './checkpoints/checkpoints.ts'
+import { exampleCalls } from './example-calls.ts'
+import { productFolder } from './host/paths.ts'
+import type { Lab } from './lifecycle/lab.ts'
 import { defaultSpec } from './specs/default-spec.ts'
-import { trashShop } from './store/example-trash.ts'
 import { readLabFile, writeLabFile } from './store/lab-file.ts'
 import { LabStore } from './store/lab-store.ts'
 import { lockLab } from './store/lock.ts'
@@ -100,6 +103,33 @@ test('a reset comes back with its picture, and leaves the newer workspace alone'
   expect([contents(), readLabFile(path('a'))?.picture]).toEqual([['mine', 'later'], { look: 'plain' }])
 })
 
+test('a reset that is interrupted at any rename leaves the cluster in the lab or in an entry', async () => {
+  const real = fs.renameSync
+  const rename = vi.spyOn(fs, 'renameSync')
+  syncBuiltinESMExports()
+  onTestFinished(() => {
+    rename.mockRestore()
+    syncBuiltinESMExports()
+  })
+  const outcomes = new Set<string>()
+  for (let step = 0; !outcomes.has('finished'); step++) {
+    fill(`step ${step}`)
+    let left = step
+    rename.mockImplementation((from, to) => {
+      if (left-- <= 0) throw new Error('crash')
+      real(from, to)
+    })
+    const undo = await checkpoints.removeCluster(spec, 'its reset').catch(() => undefined)
+    rename.mockImplementation(real)
+    prepareFolder(path('a'))
+    const isReset = contents()[0] === undefined
+    outcomes.add(undo ? 'finished' : isReset ? 'completed at the start' : 'not begun')
+    if (isReset) await back(new Trash(home).list().entries[0]!.id)
+    expect(contents()).toEqual([`step ${step}`, `step ${step}`])
+  }
+  expect([...outcomes]).toEqual(['not begun', 'completed at the start', 'finished'])
+})
+
 test('overwritten and deleted checkpoints come back, also while the lab is in use', async () => {
   const overwritten = await checkpoints.save('first', true)
   const deleted = await checkpoints.delete('first')
@@ -139,10 +169,15 @@ test('a state stays in the list while its lab cannot be reached', async () => {
 })
 
 test("the shop's edited files swap places with the present ones", async () => {
+  const options = { home, name: 'a', product: productFolder() }
+  const lab = { state: { example: true }, folder: path('a'), workspace: path('a/workspace'), options } as Lab
+  const restoreFiles = () => exampleCalls(() => lab)['example.restoreFiles'](null)
   write('a/workspace/shop/app.js', 'edited')
-  const id = trashShop(home, path('a'))
+  await restoreFiles()
+  await restoreFiles()
+  expect([read('a/workspace/shop/app.js'), titles().length]).toEqual([undefined, 1])
   write('a/workspace/shop/app.js', 'original')
-  const { undo } = await back(id)
+  const { undo } = await back(new Trash(home).list().entries[0]!.id)
   expect(read('a/workspace/shop/app.js')).toBe('edited')
   await store.erase('a')
   await back(undo)

@@ -77,8 +77,8 @@ export class Trash {
 
   /** Returns the path of an entry's content, for reading, or undefined if it is gone. */
   find(id: string): string | undefined {
-    const content = contentOf(join(this.#root, id))
-    return isId(id) && existsSync(content) ? content : undefined
+    const entry = isId(id) ? readEntry(join(this.#root, id), id) : undefined
+    return entry && !entry.dropped && !entry.problem ? contentOf(join(this.#root, id)) : undefined
   }
 
   /**
@@ -106,7 +106,7 @@ export class Trash {
     return summaryOf(entry)
   }
 
-  /** Removes what has expired, does not fit or was left by a crash. Never throws: the next call tries again. */
+  /** Removes what has expired, does not fit or was left by a crash. What cannot go now is left to the next call. */
   prune(): void {
     const names = this.#names()
     for (const name of names.filter((name) => name.endsWith(discardedSuffix)))
@@ -118,6 +118,7 @@ export class Trash {
     for (const id of names.filter(isId))
       attempt(() => isOver(id) && this.#whileLocked(id, () => isOver(id) && this.#discard(id)))
     attempt(() => this.#makeRoom())
+    attempt(() => this.dropped().forEach(({ id }) => removePathSync(contentOf(join(this.#root, id)))))
   }
 
   /** An entry that is too large for the room left does not cost the smaller ones behind it their place. */
@@ -129,17 +130,15 @@ export class Trash {
     let room = newest && newest.bytes <= limit ? limit - newest.bytes : limit
     for (const entry of older) {
       if (entry.bytes <= room) room -= entry.bytes
-      else attempt(() => this.#whileLocked(entry.id, () => this.#drop(entry)))
+      else attempt(() => this.#whileLocked(entry.id, () => this.#drop(entry.id)))
     }
   }
 
-  #drop(entry: StoredEntry): void {
-    const folder = join(this.#root, entry.id)
-    const aside = folder + discardedSuffix
-    renamePathSync(contentOf(folder), aside)
+  /** The record comes before the removal, so that a crash cannot hide a drop. */
+  #drop(id: string): void {
+    const entry = this.#existing(id)
+    writeEntry(join(this.#root, id), { ...entry, dropped: true })
     dropListeners.get(this.#root)?.(droppedMessage(entry))
-    writeEntry(folder, { ...entry, dropped: true })
-    removePathSync(aside)
   }
 
   #reserve(): [id: string, release: () => void] {
