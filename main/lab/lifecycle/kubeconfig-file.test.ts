@@ -75,6 +75,17 @@ test('an unmarked entry of the same lab is updated and keeps its namespace', () 
   expect(text()).toContain('namespace: dev')
 })
 
+test('a lab whose port has new keys keeps its namespace', () => {
+  merge('a')
+  const earlier = text()
+    .replace('ca-a', 'ca-earlier')
+    .replace('cluster: kubernetes', 'namespace: dev\n    cluster: kubernetes')
+  fs.writeFileSync(path, earlier)
+  merge('a')
+  expect(parse(text()).contexts[0].context.namespace).toBe('dev')
+  expect(text()).not.toContain('ca-earlier')
+})
+
 test.skipIf(process.platform === 'win32')('a new file is private; links and modes are kept', () => {
   fs.symlinkSync('dotfiles/kube', path)
   merge('a')

@@ -110,8 +110,9 @@ function labOf({ cluster }: Entries): string | undefined {
 
 function setEntries(document: Document, names: Names, entries: Entries): void {
   const before = entriesOf(document, names)
-  // A default namespace stays for as long as the context leads to the same cluster.
-  const kept = before.cluster?.[caField] === entries.cluster?.[caField] ? before.context : undefined
+  // A default namespace stays for as long as the context leads to the same cluster. A lab can renew its CA, and keeps its port.
+  const isSame = (field: string): boolean => before.cluster?.[field] === entries.cluster?.[field]
+  const kept = isSame(caField) || (isSame('server') && labOf(before) === labOf(entries)) ? before.context : undefined
   const values = { ...entries, context: { ...entries.context, ...kept, cluster: names.cluster, user: names.user } }
   for (const section of sections) {
     const key = `${section}s`

@@ -1,7 +1,10 @@
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import type { IncomingMessage } from 'node:http'
+import { get } from 'node:https'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { text } from 'node:stream/consumers'
 import { gunzipSync } from 'node:zlib'
 import { afterAll, afterEach, expect, test, vi } from 'vitest'
 import { ExamStore } from '../../../main/lab/lessons/exam/store.ts'
@@ -13,6 +16,7 @@ import { runInSequence } from '../../support/sequence.ts'
 import { examPhase, ExamTerminal } from '../lessons/exam-client.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { orrery, root, startLab, type LabProcess } from '../support/lab-process.ts'
+import { connectMcp, mcpServer, sampleCalls } from '../support/mcp-client.ts'
 import {
   copiedPort,
   defaultPort,
@@ -114,6 +118,24 @@ test('a damaged file takes the trust back, with a warning for as long as it is d
   expect(await credentials()).toEqual(copiedPort)
   await ok('lab', 'trust', 'imported')
   await warnings().toEqual([])
+})
+
+test("a ready-made lab serves its issued certificates to a client that is not Go's, until an assistant's trial", async () => {
+  await start('ready', '--spec', 'single')
+  await (await connectBridge(lab!.facts.window!)).call('settings.set', { assistant: 'try' })
+  await onNode(`openssl req -new -newkey rsa:2048 -nodes -subj /CN=jane -keyout key -out csr
+    openssl x509 -req -in csr -CA /etc/kubernetes/pki/ca.crt -CAkey /etc/kubernetes/pki/ca.key -out crt`)
+  const [ca, cert, key] = await Promise.all(
+    ['/etc/kubernetes/pki/ca.crt', 'crt', 'key'].map((file) => onNode(`cat ${file}`)),
+  )
+  const ask = () =>
+    new Promise<IncomingMessage>((resolve, reject) =>
+      get(`${lab!.facts.server}/api`, { ca, cert, key, agent: false }, resolve).on('error', reject),
+    ).then(async (answer) => `${answer.statusCode} ${await text(answer)}`)
+  expect(await ask()).toMatch(/^200 /)
+  const mcp = await connectMcp(mcpServer(home))
+  await mcp.call('try_commands', sampleCalls.try_commands).finally(() => mcp.client.close())
+  expect(await ask()).toMatch(/^401 .*someone else could know it.*orrery lab trust ready/s)
 })
 
 test('a lab refuses what follows from its seed', async () => {

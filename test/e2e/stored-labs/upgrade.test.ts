@@ -54,7 +54,9 @@ test('a format 1 lab opens with all its data, and again after a write', slow, as
   expect(hosts.stdout).toContain('kept.example')
   expect(readFileSync(path('kept', 'workspace', 'notes.txt'), 'utf8')).toBe('mine\n')
   expect(stored()).toMatchObject({ format: 2, pki: { ca }, spec })
-  expect(readFileSync(lab!.facts.kubeconfig, 'utf8')).toContain(btoa(ca.certificate))
+  // A client that knows only the stored CA still verifies the port.
+  writeFileSync(path('ca.crt'), ca.certificate)
+  await poll('get --raw /readyz --certificate-authority', path('ca.crt')).toBe('ok')
   await poll('get nodes -o', 'jsonpath={..addresses[0].address}').toBe(
     spec.machines.map(({ address }: { address: string }) => address).join(' '),
   )
