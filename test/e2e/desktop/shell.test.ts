@@ -164,6 +164,11 @@ describe.runIf(hasDesktop)('the desktop app', () => {
     expect(readdirSync(join(home, 'labs'))).not.toContain('other')
   })
 
+  test('refuses a flag that contradicts the stored lab', async () => {
+    const { code, stderr } = await app.runAgain(['--lab', 'small', '--nodes', '1'])
+    expect([code, stderr]).toEqual([2, expect.stringContaining('lab "small" already exists with 2 workers')])
+  })
+
   test('prints help, and refuses an unknown flag', async () => {
     expect((await app.runAgain(['--help'])).stdout).toContain('--dual-stack')
     expect(await app.runAgain(['--clod'])).toMatchObject({ code: 2, stderr: "orrery: Unknown option '--clod'\n" })
