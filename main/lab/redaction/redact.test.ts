@@ -112,6 +112,16 @@ test('references, variables, switches and code stay', () => {
   expect(redact(...objects)).toEqual(objects.map((each) => ({ object: each, fields: [] })))
 })
 
+test("a Secret's value does not change the paths, names and switches that share it", () => {
+  const user = pod({
+    ...env({ USE_AUTH: 'true', HOST: 'shop-database-1-read' }),
+    volumeMounts: [{ mountPath: '/var/lib/postgresql/data' }],
+  })
+  const login = secret({ AUTH: 'true', PGDATA: '/var/lib/postgresql/data', cluster: 'shop-database-1' })
+  const [result, kept] = redact(login, user, object('Service', 'shop-database-1-read'))
+  expect([result.fields, kept.object]).toEqual([['stringData.cluster'], user])
+})
+
 test("earlier manifests and a Secret's annotations go, and Helm's hooks stay", () => {
   const hook = { 'helm.sh/hook': 'pre-install' }
   const annotations = { ...hook, 'kubectl.kubernetes.io/last-applied-configuration': '{"old":"heron"}' }

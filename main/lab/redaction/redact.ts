@@ -4,12 +4,14 @@ import { isObject } from '../../api/machinery/json-value.ts'
 import { commonWords } from '../../api/machinery/masking/common-words.ts'
 import {
   isCredential,
+  isLiteral,
   looksRandom,
   mayNameCredential,
   namesCredential,
 } from '../../api/machinery/masking/credential-names.ts'
 import { spansInHeader, type Span } from '../../api/machinery/masking/credential-patterns.ts'
 import { replaceSpans, spansIn, spansInWords } from '../../api/machinery/masking/credentials.ts'
+import { KnownValues, searchedLengthMin } from './known-values.ts'
 import { MadeUpValues } from './made-up-values.ts'
 import { withTexts, type TextPlace } from './object-texts.ts'
 
@@ -28,13 +30,13 @@ export interface Redacted<T> {
 const earlierManifest = /last-applied|\/(original|applied)$/
 /** A Secret's other annotations may hold its values. */
 const secretAnnotation = /^helm\.sh\/|^kubernetes\.io\/service-account\.name$/
+const switchValue = /^(?:true|false|yes|no|[01]|)$/i
 const sourceFile = /\.(?:[cm]?[jt]s|py|rb|go|php|java|lua)$/
 const keyStore = /\.(?:jks|jceks|p12|pfx|keystore|keytab)$/
 /** A longer value is a file, which is not looked for in other texts. */
 const searchedLengthMax = 4_096
 
 const wordsIn = (text: string): string[] => text.match(/[\w-]+/g) ?? []
-const escaped = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
 const isPasswordKey = (key: string): boolean => namesCredential(key) || mayNameCredential(key) || /pass|pw$/i.test(key)
 
 /** Learns the passwords of a set of objects first, because one object can use what another one names. */
@@ -43,12 +45,10 @@ export class Redactor {
   /** The names of objects, containers and images, and their words. They are never replaced. */
   readonly #names = new Set<string>()
   readonly #services = new Set<string>()
-  /** The words that programs get in plain text. */
+  /** The words that programs get in plain text, and the paths in any field. */
   readonly #words = new Set<string>()
   readonly #passwords = new Set<string>()
-  /** The forms that are looked for, with their replacements. */
-  readonly #searched = new Map<string, string>()
-  readonly #patterns: Readonly<Record<'text' | 'field', RegExp>>
+  readonly #known = new KnownValues()
   readonly #commandSpans = new WeakMap<readonly string[], Span[][]>()
 
   /** If some Secrets are unknown, pass `areAllEqual`: only equal replacements are then sure to match each other. */
@@ -59,19 +59,17 @@ export class Redactor {
     const others: string[] = []
     for (const object of objects)
       withTexts(withoutCopies(object).object, (text, place) => {
-        const isValue = place.role === 'secret' && !/\n./.test(text.trim())
+        const isValue = place.role === 'secret' && !/\n./.test(text.trim()) && !switchValue.test(text.trim())
         if (isValue && isPasswordKey(place.name) && !this.#serviceUrl(text)) this.#passwords.add(text.trim())
         else if (isValue && !this.#serviceUrl(text)) others.push(text.trim())
+        if (place.role !== 'secret' && text.startsWith('/')) this.#words.add(text)
         if (place.role === 'text') for (const word of wordsIn(text)) this.#words.add(word)
         for (const span of this.#spansOf(text, place)) this.#passwords.add(text.slice(...span))
         return text
       })
-    for (const value of [...this.#passwords, ...others.filter(looksRandom)]) this.#search(value)
-    const forms = [...this.#searched.keys()].sort((a, b) => b.length - a.length)
-    const anywhere = forms.filter(looksRandom).map(escaped)
-    const words = forms.filter((form) => !looksRandom(form)).map((form) => `(?<![\\w-])${escaped(form)}(?![\\w-])`)
-    const pattern = (sources: string[]): RegExp => new RegExp(sources.join('|') || '(?!)', 'g')
-    this.#patterns = { text: pattern([...anywhere, ...words]), field: pattern(anywhere) }
+    const names = [...this.#names].join('\n')
+    for (const value of [...this.#passwords, ...others.filter((each) => looksRandom(each) && isLiteral(each))])
+      this.#search(value, names)
   }
 
   redact<T extends Manifest>(original: T): Redacted<T> {
@@ -112,14 +110,18 @@ export class Redactor {
   }
 
   /** Replacing a name or a common word wherever it occurs would break the application. */
-  #search(value: string): void {
+  #search(value: string, names: string): void {
     const replacement = this.#values.of(value)
     const isOrdinary =
-      this.#isName(value) || commonWords.has(value.toLowerCase()) || /^(?:.{0,3}|\d{1,5}|true|false)$/i.test(value)
+      this.#isName(value) ||
+      (looksRandom(value) && names.includes(value)) ||
+      commonWords.has(value.toLowerCase()) ||
+      value.length < searchedLengthMin ||
+      /^\d{1,5}$/.test(value)
     if (isOrdinary || value.length > searchedLengthMax || /\p{Surrogate}/u.test(value)) return
     for (const form of [value, encodeURIComponent(value), JSON.stringify(value).slice(1, -1)])
-      this.#searched.set(form, replacement)
-    if (value.length >= 6) this.#searched.set(encodeBase64Text(value), encodeBase64Text(replacement))
+      this.#known.add(form, replacement)
+    if (value.length >= 6) this.#known.add(encodeBase64Text(value), encodeBase64Text(replacement))
   }
 
   /** Finds credentials by their place and their look. */
@@ -147,18 +149,17 @@ export class Redactor {
     const isWhole =
       place.role === 'text' && isPasswordKey(place.name) && this.#passwords.has(text) && !/name$/i.test(place.name)
     if (isWhole && text !== '') return this.#values.of(text)
-    const known = [...text.matchAll(this.#patterns[place.role === 'text' ? 'text' : 'field'])]
     const inUrls = [...text.matchAll(/(?<=:\/\/[^\s:/@]*:)[^\s@]+(?=@)/g)].filter(([word]) => this.#passwords.has(word))
-    const found = [...known, ...inUrls].map(({ 0: word, index }): Span => [index, index + word.length])
-    const spans = [...this.#spansOf(text, place), ...found]
-    return replaceSpans(text, spans, (value) => this.#searched.get(value) ?? this.#values.of(value))
+    const found = inUrls.map(({ 0: word, index }): Span => [index, index + word.length])
+    const spans = [...this.#spansOf(text, place), ...this.#known.spansIn(text, place.role === 'text'), ...found]
+    return replaceSpans(text, spans, (value) => this.#known.replacementOf(value) ?? this.#values.of(value))
   }
 
   #secretValue(text: string, key: string): string {
     const value = text.trim()
     const typed = this.#values.typed(key, text)
     if (typed) return typed
-    if (/^(?:true|false|)$/i.test(value) || (/(?:^|[-_.])port$/i.test(key) && /^\d{1,5}$/.test(value))) return text
+    if (switchValue.test(value) || (/(?:^|[-_.])port$/i.test(key) && /^\d{1,5}$/.test(value))) return text
     const url = this.#serviceUrl(value)
     if (!url) return !isPasswordKey(key) && this.#isPublic(value) ? text : this.#values.of(value)
     const part = (word: string): string => (word === '' || this.#isPublic(word) ? word : this.#values.of(word))
@@ -175,7 +176,7 @@ export class Redactor {
 
   /** Whether the other objects show a value anyway, such as a database's host or user. */
   #isPublic(value: string): boolean {
-    if (this.#searched.has(value)) return false
+    if (this.#known.replacementOf(value)) return false
     return this.#isName(value) || this.#words.has(value)
   }
 
