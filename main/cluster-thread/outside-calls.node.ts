@@ -1,17 +1,7 @@
 /** The thread's side of an API server's calls to real servers. Each needs a permit from the lab's gate. */
 import type { OutboundTransport } from '../control-plane/apiserver/outbound/egress.ts'
+import { loopbackAddressesOf, type CallPermit } from '../kernel/call-permit.ts'
 import type { CallReply, FromThread } from './thread.ts'
-
-/** The addresses that a call may connect to, or why it may not. */
-export type CallPermit = { readonly addresses: readonly string[] } | { readonly problem: string }
-
-/** Returns the addresses of a URL that names this computer, without asking a resolver. */
-export function loopbackAddressesOf(url: string): string[] | undefined {
-  const hostname = URL.canParse(url) ? new URL(url).hostname : ''
-  if (/(^|\.)localhost\.?$/.test(hostname)) return ['127.0.0.1', '::1']
-  if (hostname === '[::1]') return ['::1']
-  return /^127(\.\d+){3}$/.test(hostname) ? [hostname] : undefined
-}
 
 export interface OutsideCalls {
   readonly perform: OutboundTransport

@@ -2,13 +2,13 @@ import type { LabFrame, WindowFrame } from '../../preload/contract/frames.ts'
 import type { BranchProgress, ExactMoment } from '../../preload/contract/moment.ts'
 import type { RehearsalRun } from '../../preload/contract/rehearsal.ts'
 import type { Pki } from '../control-plane/apiserver/pki/pki.node.ts'
+import type { CallPermit } from '../kernel/call-permit.ts'
 import type { DownloadRequest, DownloadResult } from '../kernel/downloads.ts'
 import type { SlotAccess } from '../kernel/memory-slots.node.ts'
 import type { UnknownImagePolicy } from '../node/runtime/images/remote/lab-registries.ts'
 import type { ReplayPlan, ReplayRefusal } from '../experiments/replay/recording.ts'
 import type { ClusterSpec } from '../cluster/spec/spec.ts'
 import type { HostAccess } from './listeners/host-sockets.node.ts'
-import type { CallPermit } from './outside-calls.node.ts'
 
 export interface RehearsalStart {
   readonly run: RehearsalRun

@@ -68,14 +68,14 @@ export const checkpointCommands: Readonly<Record<string, (store: LabStore, args:
     if (values.trust) await store.trust(lab)
     const note = values.trust
       ? ''
-      : `Its webhooks cannot reach outside the lab until you run: orrery lab trust ${lab}\n`
+      : `Your saved permissions do not apply to it until you run: orrery lab trust ${lab}\n`
     return `lab "${lab}" imported; start it with: orrery serve --lab ${lab}\n${note}`
   },
 
   async trust(store, args) {
     const [lab] = operands(parseArgs({ args, allowPositionals }).positionals, 'trust', 'NAME')
     await store.trust(lab)
-    return `webhooks of lab "${lab}" can now reach this computer and its network\n${portNote}`
+    return `your saved permissions now apply to lab "${lab}"\n${portNote}`
   },
 }
 

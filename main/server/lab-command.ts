@@ -27,7 +27,7 @@ Checkpoints, of a running or stopped lab:
   orrery lab checkpoints NAME [--json] [--delete CHECKPOINT [--permanently]]
   orrery lab export NAME FILE [--checkpoint CHECKPOINT] [--force]
   orrery lab import NAME FILE [--trust]
-  orrery lab trust NAME            lets an imported lab's webhooks reach outside the lab, and a lab's port
+  orrery lab trust NAME            applies your saved permissions to an imported lab, and lets a lab's port
                                    accept credentials that others could know, such as a tutorial's token
 
 Flags of create (see "orrery serve --help"):

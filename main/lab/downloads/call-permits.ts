@@ -1,6 +1,6 @@
 /** Consent and address rules for the calls that an API server makes to real servers, such as a webhook's. */
 import { isIP } from 'node:net'
-import { loopbackAddressesOf, type CallPermit } from '../../cluster-thread/outside-calls.node.ts'
+import { loopbackAddressesOf, type CallPermit } from '../../kernel/call-permit.ts'
 import { hostOf, isPlainlyPrivate, isPublicAddress, isUnreachableByCalls } from './addresses.ts'
 import type { Consent } from './consent.ts'
 import { webUrl } from './origins.ts'

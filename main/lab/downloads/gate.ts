@@ -1,6 +1,6 @@
 import { lowerFirst } from '../../../preload/contract/letter-case.ts'
 import type { DownloadsState } from '../../../preload/contract/downloads.ts'
-import type { CallPermit } from '../../cluster-thread/outside-calls.node.ts'
+import type { CallPermit } from '../../kernel/call-permit.ts'
 import type { Downloader, DownloadRequest, DownloadResult } from '../../kernel/downloads.ts'
 import { DownloadCache } from './cache.ts'
 import { SettingsFile } from '../store/settings-file.ts'

@@ -108,7 +108,7 @@ export class LabStore {
     })
   }
 
-  /** Allows outside calls, and every credential at the port. Needs no lock: a running lab checks each time. */
+  /** Applies saved permissions, and allows every credential at the port. Needs no lock: a running lab checks each time. */
   async trust(name: string): Promise<void> {
     const folder = this.folderOf(name)
     trustPort(folder)

@@ -49,7 +49,7 @@ async function submit({ submitter }: SubmitEvent): Promise<void> {
 <template>
   <ReviewFrame :title="`Import ${file.name}`" :error="error" :close-label="busy ? 'Hide' : 'Cancel'">
     <template #description>
-      Creates a new lab. Its webhooks cannot reach this computer or your network until you allow that. {{ effect }}
+      Creates a new lab. Your saved permissions do not apply to it until you trust it. {{ effect }}
     </template>
     <form :id="form" @submit.prevent="submit">
       <label>Name <input v-model="name" class="field fact" v-bind="nameInput" /></label>

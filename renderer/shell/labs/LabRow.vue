@@ -28,7 +28,7 @@ const locked = computed(() => !props.current && props.lab.usedBy !== undefined)
 const restriction = computed(() => {
   if (props.lab.untrusted)
     return {
-      text: 'Imported: it calls no outside server, and opens ports on this computer only when you ask.',
+      text: 'Imported: your saved permissions do not apply, and it opens ports on this computer only when you ask.',
       action: 'Trust this lab',
     }
   if (props.current && !props.lab.trusted && hostHas('savedLabs'))

@@ -156,8 +156,8 @@ test("another release's file opens in an untrusted lab, with its texts as text",
   const configurations = '/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations'
   await api('POST', configurations, { metadata: { name: 'outside' }, webhooks: [webhook] })
   const create = () => api('POST', '/api/v1/namespaces/default/configmaps', { metadata: { generateName: 'c-' } })
-  const refusal = expect.poll(async () => (await create()).message, { timeout: 60_000 }).toContain('you denied calls')
-  await Promise.all([refusal, button(page.getByRole('region', { name: 'Request to send data' }), 'Deny').click()])
+  const denial = expect.poll(async () => (await create()).message, { timeout: 60_000 }).toContain('you denied calls')
+  await Promise.all([denial, button(page.getByRole('region', { name: 'Request to send data' }), 'Deny').click()])
 
   await button(bar, 'Your lab').click()
   await page.getByRole('grid', { name: 'Results' }).waitFor()

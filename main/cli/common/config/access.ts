@@ -1,3 +1,4 @@
+import { readPluginPolicy, type PluginPolicy } from '../../../api/client/plugin-policy.ts'
 import type { FlagValues } from '../../../api/machinery/flags/values.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import { base64Bytes } from '../../../api/machinery/x509/pem.ts'
@@ -6,7 +7,6 @@ import { CliError } from '../cli-error.ts'
 import { fileLines } from '../file-text.ts'
 import type { KubeConfig, NamedCluster, NamedUser, ServerAccess } from './kubeconfig.ts'
 import type { ConfigFiles } from './load.ts'
-import { readPluginPolicy } from './plugin-policy.ts'
 import { unknownChoice, withMistake } from '../mistake.ts'
 
 type User = NamedUser['user']
@@ -86,13 +86,21 @@ export function accessOf(
     server,
     namespace: context?.namespace || 'default',
     contextName,
-    pluginPolicy: exec && readPluginPolicy(environment, files, flags.text('kuberc')),
+    pluginPolicy: exec && pluginPolicyOf(flags, environment, files),
     insecure,
     serverName: cluster['tls-server-name'],
     impersonation: impersonationHeaders(user),
     unsupported: [...(cluster['proxy-url'] ? ['proxy-url'] : []), ...(user['auth-provider'] ? ['auth-provider'] : [])],
     // Credentials are never sent over plain HTTP.
     ...(server.startsWith('https:') ? { certificateAuthority, clientCertificate, clientKey, token, basic, exec } : {}),
+  }
+}
+
+function pluginPolicyOf(flags: FlagValues, environment: Environment, files: ConfigFiles): PluginPolicy | undefined {
+  try {
+    return readPluginPolicy(environment, files, flags.text('kuberc'))
+  } catch (error) {
+    throw new CliError((error as Error).message)
   }
 }
 

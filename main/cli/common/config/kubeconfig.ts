@@ -1,3 +1,5 @@
+import type { PluginPolicy } from '../../../api/client/plugin-policy.ts'
+
 /** kubeconfig files, as client-go's clientcmd reads them. */
 export interface KubeConfig {
   apiVersion?: string
@@ -145,14 +147,6 @@ export function mergeConfigs(files: readonly ConfigFile[]): KubeConfig {
 
 function addMissing<T extends { name: string }>(into: T[], from: readonly T[] | undefined): void {
   for (const entry of from ?? []) if (!into.some((known) => known.name === entry.name)) into.push(entry)
-}
-
-/** A kuberc's `DenyAll` or `Allowlist`. Without a policy, every credential plugin may run. */
-export interface PluginPolicy {
-  /** The kuberc's path. */
-  readonly file: string
-  /** Undefined for `DenyAll`. */
-  readonly allowlist?: readonly string[]
 }
 
 /**

@@ -1,8 +1,8 @@
+import { allowedPlugin } from '../../../api/client/plugin-policy.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import { encodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import { CliError } from '../cli-error.ts'
 import type { ExecConfig, ServerAccess } from '../config/kubeconfig.ts'
-import { allowedPlugin } from '../config/plugin-policy.ts'
 import { ConnectionError } from './connection-error.ts'
 
 export interface Captured {

@@ -1,12 +1,28 @@
 /** The credential plugin policy of a user's kuberc, for the built-in clients and for connections to real clusters. */
-import { parseYaml, yamlDocuments } from '../../../api/machinery/codec/yaml.ts'
-import { quote } from '../../../api/machinery/go-text.ts'
-import { isObject } from '../../../api/machinery/json-value.ts'
-import { decodeTextStrictly } from '../../../kernel/text-file.ts'
-import type { Environment } from '../../streams.ts'
-import { CliError } from '../cli-error.ts'
-import type { PluginPolicy } from './kubeconfig.ts'
-import type { ConfigFiles } from './load.ts'
+import { parseYaml, yamlDocuments } from '../machinery/codec/yaml.ts'
+import { quote } from '../machinery/go-text.ts'
+import { isObject } from '../machinery/json-value.ts'
+import { decodeTextStrictly } from '../../kernel/text-file.ts'
+
+/** A kuberc's `DenyAll` or `Allowlist`. Without a policy, every credential plugin may run. */
+export interface PluginPolicy {
+  /** The kuberc's path. */
+  readonly file: string
+  /** Undefined for `DenyAll`. */
+  readonly allowlist?: readonly string[]
+}
+
+interface UserEnvironment {
+  readonly variables: Readonly<Record<string, string | undefined>>
+  readonly homeFolder: string
+  readonly workingFolder: string
+}
+
+interface Files {
+  exists(path: string): boolean
+  read(path: string): Uint8Array
+  resolve(folder: string, path: string): string
+}
 
 type Fields = Readonly<Record<string, unknown>>
 
@@ -14,14 +30,14 @@ const group = 'kubectl.config.k8s.io'
 /** Matches a path that Go's `filepath.Clean` would change. */
 const uncleanPath = /(?:^|[\\/])\.(?:[\\/]|$)|[^.][\\/]\.\.(?:[\\/]|$)|.[\\/]{2}|.[\\/]$/
 
-/** Finds and reads the kuberc as kubectl does. `flag` is the value of `--kuberc`. Throws CliError. */
+/** Finds and reads the kuberc as kubectl does. `flag` is the value of `--kuberc`. Throws if it is invalid. */
 export function readPluginPolicy(
-  { variables, homeFolder, workingFolder }: Pick<Environment, 'variables' | 'homeFolder' | 'workingFolder'>,
-  files: Pick<ConfigFiles, 'exists' | 'read' | 'resolve'>,
+  { variables, homeFolder, workingFolder }: UserEnvironment,
+  files: Files,
   flag = '',
 ): PluginPolicy | undefined {
   if (variables.KUBECTL_KUBERC?.toLowerCase() === 'false') return undefined
-  if (variables.KUBERC === 'off' && flag) throw new CliError('--kuberc cannot be used while KUBERC is off')
+  if (variables.KUBERC === 'off' && flag) throw new Error('--kuberc cannot be used while KUBERC is off')
   if (variables.KUBERC === 'off') return undefined
   const given = flag || variables.KUBERC
   const file = given ? files.resolve(workingFolder, given) : files.resolve(homeFolder, '.kube/kuberc')
@@ -32,7 +48,9 @@ export function readPluginPolicy(
     const policy = parsePolicy(text, Boolean(given))
     return policy && { file, ...policy }
   } catch (error) {
-    throw new CliError(`no credential plugin runs until you fix the kuberc ${file}: ${(error as Error).message}`)
+    throw new Error(`no credential plugin runs until you fix the kuberc ${file}: ${(error as Error).message}`, {
+      cause: error,
+    })
   }
 }
 
@@ -89,7 +107,7 @@ function commandsOf(list: unknown): string[] {
 }
 
 /**
- * Returns the path of a plugin that the policy allows, or throws CliError. Run that path, because a kubeconfig can give
+ * Returns the path of a plugin that the policy allows, or throws. Run that path, because a kubeconfig can give
  * the plugin another PATH. `which` finds a program in the user's own PATH.
  */
 export function allowedPlugin(
@@ -97,7 +115,7 @@ export function allowedPlugin(
   command: string,
   which: (command: string) => string | undefined,
 ): string {
-  const refusal = (reason: string): CliError => new CliError(`plugin ${quote(command)} ${reason} in ${file}`)
+  const refusal = (reason: string): Error => new Error(`plugin ${quote(command)} ${reason} in ${file}`)
   if (!allowlist) throw refusal('not allowed: policy set to "DenyAll"')
   const path = which(command)
   if (path === undefined) throw refusal('was not found, so it cannot be checked against the allowlist')
