@@ -113,6 +113,32 @@ describe.runIf(chromiumPath)('the lab in a page', { timeout: 400_000 }, () => {
     )
   })
 
+  test('a restarted lesson comes back, and so does a branch that was open when the page closed', async () => {
+    const entries = async () => (await bridge.call('trash.list', null)).entries
+    await run('echo in-lesson > kept')
+    await bridge.call('lesson.goTo', { pageIndex: 1 })
+    await bridge.call('lesson.restart', null)
+    await bridge.call('trash.bringBack', { id: (await entries())[0].id })
+    await phase('lesson.state', 'ready')
+    expect(await stateOf('lesson.state')).toMatchObject({ pageIndex: 1 })
+    expect(await run('cat kept')).toContain('in-lesson')
+
+    await bridge.call('lesson.close', null)
+    await phase('lab.state', 'ready')
+    await run('echo my-notes > ~/workspace/kept')
+    expect(await bridge.call('branch.create', { point: { type: 'now' } })).toBeNull()
+    await shownSide(page, 'Branch').waitFor()
+    await run('echo in-branch > ~/workspace/kept; kubectl create configmap branched')
+    await page.evaluate(() => dispatchEvent(new Event('beforeunload')))
+    await until('the copy', limitMs, async () => (await entries())[0]?.title.startsWith('Branch of lab'))
+    await page.reload()
+    await page.waitForFunction(() => 'toLab' in globalThis)
+    await phase('lab.state', 'ready')
+    expect(await run('cat ~/workspace/kept')).toContain('my-notes')
+    await bridge.call('trash.bringBack', { id: (await entries())[0].id })
+    expect(await run('cat ~/workspace/kept; kubectl get configmaps')).toMatch(/in-branch[^]*branched/)
+  })
+
   test('a card is answered, and a question of Check yourself is shown', async () => {
     await bridge.call('cards.start', { kind: 'timed', only: 'access/service-account', seed: 1 })
     await phase('cards.state', 'asking')
