@@ -158,6 +158,8 @@ export interface LessonState {
   readonly review?: ReviewPlace
   /** Leaving keeps the cluster, so that the lesson can be continued. */
   readonly saved?: boolean
+  /** A cluster that the lesson replaces goes to Recently deleted. Unlike `saved`, it stays true after completion. */
+  readonly stored?: boolean
   readonly incident?: IncidentState
   /** An incident's best score before this attempt. */
   readonly bestScore?: IncidentScore

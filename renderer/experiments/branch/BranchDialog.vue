@@ -2,6 +2,7 @@
 import { computed, onBeforeUnmount, ref, watch } from 'vue'
 import { asSentence } from '../../../preload/contract/letter-case.ts'
 import { useLab } from '../../shared/stores/lab.ts'
+import { useLesson } from '../../shared/stores/lessons.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
 import { overlay } from '../../shared/stores/overlay.ts'
 import { call } from '../../shared/bridge/bridge.ts'
@@ -19,6 +20,7 @@ import { askFirst, waysBack, type Confirmed } from '../../shared/stores/confirma
 const props = defineProps<{ dialog: BranchDialog }>()
 const branches = useBranches()
 const lab = useLab()
+const lesson = useLesson()
 const { busy, error, run } = useAction()
 
 const titles = {
@@ -31,7 +33,9 @@ const titles = {
 const close = (): void => (branches.dialog = undefined)
 /** An answer may have opened the next dialog. */
 const closeThis = (): void => void (branches.dialog === props.dialog && close())
-const wayBack = computed(() => (branches.branch?.ofReplay ? waysBack.none : waysBack.trash))
+const wayBack = computed(() =>
+  branches.inLesson ? lesson.wayBack : branches.branch?.ofReplay ? waysBack.none : waysBack.trash,
+)
 overlay.value = 'branch'
 watch(overlay, (shown) => shown === 'branch' || close())
 onBeforeUnmount(() => {

@@ -8,13 +8,14 @@ import { clockText } from '../../../main/text/time.ts'
 import { vFocus } from '../../shared/design/v-focus.ts'
 import { useBranches, type BranchTarget } from '../../shared/stores/branches.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
-import { waysBack } from '../../shared/stores/confirmation.ts'
+import { useLesson } from '../../shared/stores/lessons.ts'
 import { goBackChoices } from './go-back-choices.ts'
 
 /** Without `target`, the learner chooses among their commands. */
 const props = defineProps<{ target?: BranchTarget }>()
 defineEmits<{ close: [] }>()
 const branches = useBranches()
+const lesson = useLesson()
 const { error, run } = useAction()
 
 // Not reactive, so that the list does not move under the selection.
@@ -35,7 +36,7 @@ const title = computed(() =>
   <ConfirmDialog
     :title="title"
     action="Go back"
-    :way-back="waysBack.trash"
+    :way-back="lesson.wayBack"
     :disabled="!chosen"
     @confirm="(confirmed) => chosen && branches.goBack(chosen, confirmed)"
     @close="$emit('close')"

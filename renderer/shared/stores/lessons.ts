@@ -38,6 +38,8 @@ export const useLesson = defineStore('lesson', () => {
     attempt('The lesson did not open', call('lesson.open', { id, path, review }))
   const close = () => attempt('The lesson did not close', call('lesson.close', null))
 
+  const wayBack = computed(() => (state.value?.stored ? waysBack.trash : waysBack.none))
+
   async function discard({ id, title }: SavedLesson): Promise<boolean> {
     const confirmed = await askFirst({
       title: 'Discard the lesson?',
@@ -54,7 +56,7 @@ export const useLesson = defineStore('lesson', () => {
       title: 'Restart the lesson?',
       action: 'Restart',
       text: 'This deletes the lesson’s cluster with your work in it, and starts again on the first page.',
-      wayBack: state.value?.saved ? waysBack.trash : waysBack.none,
+      wayBack: wayBack.value,
     })
     if (confirmed) await attempt('The lesson did not restart', confirmed.call('lesson.restart', null))
   }
@@ -81,6 +83,8 @@ export const useLesson = defineStore('lesson', () => {
   }
 
   return {
+    /** How to get back a cluster that the open lesson replaces. */
+    wayBack,
     state,
     /** The window shows the cluster of a lesson or of a round of cards. */
     isPractising: computed(() => Boolean(state.value || cards.round)),

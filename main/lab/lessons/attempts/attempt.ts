@@ -82,10 +82,11 @@ export class Attempt {
     const { state } = this.session
     const { lab, bestScore } = this.options
     const notes = this.#note && state.phase === 'ready' ? [this.#note, ...(state.notes ?? [])] : state.notes
-    const saved = lab.options.keptIn !== undefined && !state.completed
+    const stored = lab.options.keptIn !== undefined
+    const saved = stored && !state.completed
     const isSummary = state.pageIndex === state.pageCount - 1
     const pictures = isSummary ? summaryPictures(this.session.lesson, this.history) : undefined
-    return { ...state, page: { ...state.page, pictures }, saved, bestScore, notes }
+    return { ...state, page: { ...state.page, pictures }, saved, stored, bestScore, notes }
   }
 
   /** Call once the lab has been launched. Failures are reported through `state`. */
