@@ -1,11 +1,7 @@
 import { BridgeError, type Bridge } from '../../preload/contract/bridge.ts'
-import {
-  listenerPortId,
-  schemeOfPort,
-  type ForwardTarget,
-  type PortForward,
-} from '../../preload/contract/port-forward.ts'
+import { listenerPortId, type ForwardTarget, type PortForward } from '../../preload/contract/port-forward.ts'
 import type { ConsoleBridge, LoginEvent } from '../cluster/console/console-services.ts'
+import { schemeOfPort } from '../kernel/network/port-scheme.ts'
 
 export const forwardsMax = 32
 

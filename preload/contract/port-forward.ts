@@ -32,9 +32,6 @@ export interface HostPort {
 /** The `id` of the port that a command on this node listens on. */
 export const listenerPortId = (machine: string, port: number): string => `listener ${machine} ${port}`
 
-/** A guess at what a link to a pod's port needs. */
-export const schemeOfPort = (port: number): string => ([443, 8443].includes(port) ? 'https' : 'http')
-
 export interface ForwardCalls {
   /** Opens a port that waits for a click, until the lab stops. Returns where it is. */
   'forward.open': { readonly argument: { readonly id: string }; readonly result: number }

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import HostPortList from '../../objects/inspector/ports/HostPortList.vue'
+import HostPortList from '../../shared/components/HostPortList.vue'
 import { useLatest } from '../../shared/bridge/stream.ts'
 
 /** The ports that an untrusted lab wants on this computer. */
@@ -16,3 +16,9 @@ const requested = computed(() => (all.value ?? []).filter(({ neededClick }) => n
     <HostPortList :ports="requested" :label="({ what }) => what" />
   </section>
 </template>
+
+<style scoped>
+section {
+  margin-bottom: var(--space-3);
+}
+</style>

@@ -138,6 +138,21 @@ test("a ready-made lab serves its issued certificates to a client that is not Go
   expect(await ask()).toMatch(/^401 .*someone else could know it.*orrery lab trust ready/s)
 })
 
+test('a reset makes an old kubeconfig stop working', async () => {
+  await start('reset', '--spec', 'single')
+  const old = join(home, 'old-kubeconfig')
+  writeFileSync(old, readFileSync(lab!.facts.kubeconfig))
+  const bridge = await connectBridge(lab!.facts.window!)
+  const ask = async (kubeconfig: string) => {
+    const flags = [`--server=${(await stateOf(bridge)).server}`, '--insecure-skip-tls-verify']
+    return (await orrery(['kubectl', 'get', '--raw=/api', ...flags], { KUBECONFIG: kubeconfig })).code
+  }
+  expect(await ask(old)).toBe(0)
+  await bridge.call('lab.reset', null)
+  await expect.poll(() => ask(lab!.facts.kubeconfig), { timeout: 60_000 }).toBe(0)
+  expect(await ask(old)).toBe(1)
+})
+
 test('a lab refuses what follows from its seed', async () => {
   await start('seeded', '--spec', 'bare', '--nodes', '0', '--seed', '7')
   await onNode(setUpScript)

@@ -36,7 +36,6 @@ test.runIf(hasDesktop)('a double click opens one port of an untrusted lab, until
     .first()
     .click()
   const inspector = app.page.getByRole('region', { name: 'On this computer' })
-  await inspector.scrollIntoViewIfNeeded()
   await inspector.getByRole('button').click()
   await expect.poll(() => inspector.getByRole('link').count()).toBe(2)
 })

@@ -19,6 +19,7 @@ import { useLists } from '../../parts/use-lists.ts'
 import { findRelations } from '../../relations/relations.ts'
 import PodPlaceholders from '../PodPlaceholders.vue'
 import PodSettingWarnings from '../PodSettingWarnings.vue'
+import NodePorts from '../ports/NodePorts.vue'
 import PortForwarding from '../ports/PortForwarding.vue'
 import SelectsNothing from './SelectsNothing.vue'
 import { kindSections, overviews } from './overviews.ts'
@@ -98,6 +99,7 @@ provide(absenceKey, (target) => {
       <PodSettingWarnings v-if="isOffered('observe.notes') && type === 'Pod'" :pod="object" />
       <template v-if="!folded">
         <SectionList :sections="own.slice(0, leadingCount)" />
+        <NodePorts v-if="type === 'Service' && !gone && isAvailable('forward.start')" :service="object" />
         <PartialNotice :gaps="gaps" />
         <SelectsNothing v-if="relations?.unmatched && visibility.visible" :unmatched="relations.unmatched" />
         <SectionList :sections="links?.leading ?? []" />

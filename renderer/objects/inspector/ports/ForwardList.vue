@@ -6,7 +6,7 @@ import { useToasts } from '../../../shared/stores/toasts.ts'
 import { call } from '../../../shared/bridge/bridge.ts'
 import { useLatest } from '../../../shared/bridge/stream.ts'
 import StateMark from '../../../shared/design/StateMark.vue'
-import HostLink from './HostLink.vue'
+import HostLink from '../../../shared/components/HostLink.vue'
 
 /** The port forwards of one object, or all of them. */
 const props = defineProps<{ only?: { readonly namespace: string; readonly object: string } }>()

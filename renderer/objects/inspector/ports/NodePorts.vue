@@ -1,15 +1,20 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { ServicePort } from '../../../../main/api/generated/types.ts'
+import type { Service } from '../../../../main/api/generated/types.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
+import { hostHas } from '../../../shared/bridge/host.ts'
 import { useLatest } from '../../../shared/bridge/stream.ts'
-import HostPortList from './HostPortList.vue'
+import HostPortList from '../../../shared/components/HostPortList.vue'
 
 /** Where a Service's node ports are on this computer. */
-const props = defineProps<{ ports: readonly ServicePort[] }>()
-const { value: all } = useLatest('forward.ports', () => null)
+const props = defineProps<{ service: ApiObject }>()
+const ports = computed(() => ((props.service as Service).spec?.ports ?? []).filter(({ nodePort }) => nodePort))
+const { value: all } = useLatest('forward.ports', () =>
+  ports.value.length > 0 && hostHas('hostPorts') ? null : undefined,
+)
 const own = computed(() =>
   (all.value ?? []).filter((each) =>
-    props.ports.some(
+    ports.value.some(
       ({ nodePort, protocol = 'TCP' }) => nodePort === each.nodePort && protocol.toLowerCase() === each.protocol,
     ),
   ),

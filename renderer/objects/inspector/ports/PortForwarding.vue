@@ -1,15 +1,12 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import type { Service } from '../../../../main/api/generated/types.ts'
 import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import { useToasts } from '../../../shared/stores/toasts.ts'
 import { call } from '../../../shared/bridge/bridge.ts'
-import { hostHas } from '../../../shared/bridge/host.ts'
 import { buildCommand } from '../../../../main/text/build-command.ts'
 import CommandHint from '../../../shared/components/CommandHint.vue'
 import HostFeature from '../../../shared/design/HostFeature.vue'
 import ForwardList from './ForwardList.vue'
-import NodePorts from './NodePorts.vue'
 import { forwardablePorts } from './ports.ts'
 
 const props = defineProps<{ object: ApiObject }>()
@@ -17,9 +14,6 @@ const toasts = useToasts()
 const { name, namespace = '' } = props.object.metadata
 const target = { namespace, object: `${props.object.kind.toLowerCase()}/${name}` }
 const ports = computed(() => forwardablePorts(props.object))
-const nodePorts = computed(() =>
-  props.object.kind === 'Service' ? ((props.object as Service).spec?.ports ?? []).filter((each) => each.nodePort) : [],
-)
 const port = ref(ports.value?.[0] ?? 80)
 
 function start(next: number): void {
@@ -31,7 +25,6 @@ function start(next: number): void {
 </script>
 
 <template>
-  <NodePorts v-if="nodePorts.length > 0 && hostHas('hostPorts')" :ports="nodePorts" />
   <section v-if="ports" aria-label="Port forwarding">
     <h2>Port forwarding</h2>
     <HostFeature needs="hostPorts">

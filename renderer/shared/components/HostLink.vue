@@ -1,7 +1,7 @@
 <script setup lang="ts">
-import { useToasts } from '../../../shared/stores/toasts.ts'
-import { hostHas } from '../../../shared/bridge/host.ts'
-import { openLink } from '../../../shared/bridge/open-link.ts'
+import { useToasts } from '../stores/toasts.ts'
+import { hostHas } from '../bridge/host.ts'
+import { openLink } from '../bridge/open-link.ts'
 
 /** An address on this computer, which opens in the user's browser. */
 const props = defineProps<{ url: string }>()

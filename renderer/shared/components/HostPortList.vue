@@ -1,13 +1,16 @@
 <script setup lang="ts">
-import type { HostPort } from '../../../../preload/contract/port-forward.ts'
-import { useToasts } from '../../../shared/stores/toasts.ts'
-import { call } from '../../../shared/bridge/bridge.ts'
-import StateMark from '../../../shared/design/StateMark.vue'
+import type { HostPort } from '../../../preload/contract/port-forward.ts'
+import { useToasts } from '../stores/toasts.ts'
+import { call } from '../bridge/bridge.ts'
+import StateMark from '../design/StateMark.vue'
 import HostLink from './HostLink.vue'
 
 /** Says where a lab's ports are on this computer, and opens those that wait for a click. */
 defineProps<{ ports: readonly HostPort[]; label: (port: HostPort) => string }>()
 const toasts = useToasts()
+
+const addressOf = ({ protocol, port }: HostPort): string =>
+  protocol === 'udp' ? `udp://127.0.0.1:${port}` : `http://127.0.0.1:${port}/`
 
 function open({ detail }: MouseEvent, id: string): void {
   // The rows move when one opens, so a second click could open another port.
@@ -23,8 +26,8 @@ function open({ detail }: MouseEvent, id: string): void {
       <p class="selectable">
         <span class="fact">
           <template v-if="!each.port">Closed</template>
-          <template v-else-if="each.protocol === 'udp'">udp://127.0.0.1:{{ each.port }}</template>
-          <HostLink v-else :url="`http://127.0.0.1:${each.port}/`" />
+          <template v-else-if="each.protocol === 'udp'">{{ addressOf(each) }}</template>
+          <HostLink v-else :url="addressOf(each)" />
           → {{ label(each) }}
         </span>
         <span v-if="each.port && each.wanted && each.port !== each.wanted" class="second moved">
@@ -49,7 +52,7 @@ li {
   grid-template-columns: 10px minmax(0, 1fr) max-content;
   align-items: center;
   gap: 8px;
-  min-height: 32px;
+  min-height: 34px;
   padding: 3px 3px 3px 0;
   overflow-wrap: anywhere;
 }
