@@ -33,7 +33,7 @@ test('a replay without its passwords pauses where the rehearsal did', async () =
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const [app, replays] = [join(folder, 'app.yaml'), join(folder, 'replays')]
   writeFileSync(app, `# The shop${manifests}`)
-  const flags = ['--scenario=delete-pod,rolling-update,drain', '--seeds=1', '--jobs=1', '--no-fixes']
+  const flags = ['--scenario=delete-pod,rolling-restart,drain', '--seeds=1', '--jobs=1', '--no-fixes']
   const { stderr } = await orrery(['rehearse', app, ...flags, '--save-replays', replays], { ORRERY_HOME: folder })
   expect(stderr).toContain('Passwords were replaced in Secret/db, Deployment/web.')
   for (const name of readdirSync(replays)) {
