@@ -5,7 +5,7 @@ import { compilePolicy } from '../../../main/api/kinds/networking/policy-rules.t
 import { useCore, usePath } from '../../shared/api/collection.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import Panel from '../../shared/design/Panel.vue'
-import { unenforcedText } from '../../objects/answers/reachability/enforcement.ts'
+import { unenforcedText } from '../../shared/stores/unenforced-policies.ts'
 import { useEvidence } from '../../shared/stores/evidence.ts'
 import { counted } from '../../../main/text/number.ts'
 import type { PeerGroup } from '../../../main/explain/diagnosis/judges/policies.ts'

@@ -145,6 +145,7 @@ test('systemctl and journalctl', async () => {
   expect(await worker('journalctl -t systemd -F _COMM')).toBe('systemd')
   expect(await worker(`journalctl _PID=${pid} -F _SYSTEMD_UNIT`)).toBe('kubelet.service')
   expect(await workerFails('journalctl --since "a while ago"')).toContain('Failed to parse timestamp')
+  expect(await workerFails(`journalctl -u kubelet -g '^(.+)+\\1\\1=$'`)).toContain('regular expression')
   expect(await workerFails('journalctl -b -1')).toContain('No such boot')
   expect(await worker('systemctl kill -s KILL kubelet; sleep 20; systemctl show -P NRestarts kubelet')).toBe('1')
 })

@@ -4,7 +4,8 @@ import type { SpanEvent } from '../../../kernel/trace.ts'
 /** Tells the observer of a node's network plugin. */
 export interface NetworkPluginChange extends SpanEvent {
   readonly name: 'network-plugin'
-  readonly node: string
+  /** The machine's addresses. Its Node may have another name than the machine, and may not exist yet. */
+  readonly addresses: readonly string[]
   /** The CNI type, such as `flannel`. Undefined for the lab's built-in network. */
   readonly plugin: string | undefined
 }

@@ -12,6 +12,7 @@ import { ClosedEndpoints } from './closed-endpoints.ts'
 import { GoodRuns } from './good-runs.ts'
 import { InterruptedPods } from './interrupted-pods.ts'
 import { NetworkCalls } from './network-calls.ts'
+import { NetworkPlugins } from './network-plugins.ts'
 import type { ServedObjects } from '../../../api/kinds/object-cache.ts'
 import { Overwrites } from './overwrites.ts'
 import { PodIdentities } from './pod-identities.ts'
@@ -46,7 +47,7 @@ export class Evidence {
   readonly #mutations = new PodMutations()
   readonly #refused: RefusedWrites
   readonly #overwrites: Overwrites
-  readonly #networkPlugins = new Map<string, string>()
+  readonly #networkPlugins = new NetworkPlugins()
   readonly #stops: readonly (() => void)[]
 
   constructor(network: Network, objects: ServedObjects) {
@@ -78,9 +79,8 @@ export class Evidence {
       trace.on<FailureReport>('object-failure', (_, report) => {
         if (this.#failures.record(report)) notify(this.listeners)
       }),
-      trace.on<NetworkPluginChange>('network-plugin', (_, { node, plugin }) => {
-        if (plugin === undefined) this.#networkPlugins.delete(node)
-        else this.#networkPlugins.set(node, plugin)
+      trace.on<NetworkPluginChange>('network-plugin', (_, change) => {
+        this.#networkPlugins.record(change)
         notify(this.listeners)
       }),
       trace.on<CacheChange>('cache-change', (_, change) => this.#cacheChanged(change)),
@@ -95,7 +95,7 @@ export class Evidence {
       refusedWrites: this.#refused.list(),
       overwrites: this.#overwrites.list(),
       interruptedPods: this.interruptedPods.list(),
-      networkPlugins: Object.fromEntries(this.#networkPlugins),
+      networkPlugins: this.#networkPlugins.byNode(this.#objects),
       goodRuns: this.#goodRuns.list(),
     }
   }
@@ -147,6 +147,7 @@ export class Evidence {
     // Nothing reads the failures of a deleted object, so their removal need not be sent.
     if (event?.type === 'DELETED' && !this.#failures.isEmpty) this.#failures.forget(event.object.metadata.uid ?? '')
     if (event && kind.kind === 'EndpointSlice' && kind.group === 'discovery.k8s.io') this.#endpoints.sliceChanged(event)
+    if (kind.kind === 'Node' && event?.type !== 'MODIFIED' && !this.#networkPlugins.isEmpty) notify(this.listeners)
     if (event && kind.kind === 'Pod' && this.interruptedPods.podChanged(event)) notify(this.listeners)
     if (event && kind.kind === 'Pod' && this.#goodRuns.podChanged(event, this.#network.kernel.now()))
       notify(this.listeners)

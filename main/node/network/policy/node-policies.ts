@@ -142,10 +142,10 @@ export const hasNoPodObject = (stack: NetworkStack): boolean => clientPods.has(s
 export const standInPodOf = (stack: NetworkStack): Pod | undefined => clientPods.get(stack)
 
 /** Makes a node enforce NetworkPolicies only if its network plugin does. */
-export function followNetworkPlugin({ name, stack, kernel }: Machine, plugin: string | undefined): void {
+export function followNetworkPlugin({ stack, kernel }: Machine, plugin: string | undefined): void {
   if (installed.get(stack)?.plugin === plugin) return
   policiesOf(stack).plugin = plugin
-  const change: NetworkPluginChange = { name: 'network-plugin', node: name, plugin }
+  const change: NetworkPluginChange = { name: 'network-plugin', addresses: [...stack.addresses], plugin }
   kernel.trace.emit(kernel.trace.current, change)
 }
 

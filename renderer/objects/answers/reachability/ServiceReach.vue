@@ -8,11 +8,12 @@ import type { ApiObject, ObjectReference } from '../../../../main/explain/object
 import ObjectLink from '../../../shared/components/ObjectLink.vue'
 import { useEvidence } from '../../../shared/stores/evidence.ts'
 import { useLab } from '../../../shared/stores/lab.ts'
+import { unenforcedText } from '../../../shared/stores/unenforced-policies.ts'
 import { backendsOf } from '../../candidates/service-backends.ts'
 import { useLists } from '../../parts/use-lists.ts'
 import AnswerFrame from '../frame/AnswerFrame.vue'
 import FirstFew from '../frame/FirstFew.vue'
-import { enforcementGaps, unenforcedText } from './enforcement.ts'
+import { enforcementGaps } from './enforcement.ts'
 import PeerNames from './PeerNames.vue'
 import { accessVerdict, isClosed, portAccess, ServiceAccess } from './service-access.ts'
 

@@ -12,11 +12,12 @@ import ObjectLink from '../../../shared/components/ObjectLink.vue'
 import { counted, countText } from '../../../../main/text/number.ts'
 import { useEvidence } from '../../../shared/stores/evidence.ts'
 import { useLab } from '../../../shared/stores/lab.ts'
+import { unenforcedText } from '../../../shared/stores/unenforced-policies.ts'
 import { useLists } from '../../parts/use-lists.ts'
 import AnswerFrame from '../frame/AnswerFrame.vue'
 import { checkConnection } from './connection.ts'
 import ConnectionCheck from './ConnectionCheck.vue'
-import { enforcementGaps, unenforcedText } from './enforcement.ts'
+import { enforcementGaps } from './enforcement.ts'
 import { Peers } from './peers.ts'
 import PolicySide from './PolicySide.vue'
 import { sideOf } from './sides.ts'
@@ -130,7 +131,13 @@ const wires = computed((): Wire[] => [
         <div class="tile lit stack centre" data-anchor="pod">
           <PodChip :pod="picture.own.key" />
           <span class="fact second selectable">{{ picture.own.address }}</span>
-          <span class="label">{{ picture.own.policies.length ? 'Selected by' : 'No policy' }}</span>
+          <span class="label">{{
+            picture.own.policies.length
+              ? 'Selected by'
+              : peers.isEnforcedOn(pod)
+                ? 'No policy'
+                : 'No policy is enforced'
+          }}</span>
           <ObjectLink
             v-for="{ name } in picture.own.policies"
             :key="name"
