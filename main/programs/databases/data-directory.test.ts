@@ -1,5 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 import type { Mount } from '../../node/cri.ts'
+import { RunFiles } from '../../node/runtime/inspection/run-files.ts'
+import { runtimeState } from '../../node/runtime/state.ts'
 import { NodeUnderTest } from '../../node/runtime/testing/node-under-test.ts'
 
 let node: NodeUnderTest
@@ -116,6 +118,11 @@ describe("a volume above an image's VOLUME", () => {
     expect(first.log()).toMatch(ready)
     await first.sh(`touch ${parent}/beside ${parent}/${name}/inside`)
     await first.kill()
+    const state = runtimeState(node.machine)
+    const ended = [...state.containers.values()].at(-1)!
+    const run = new RunFiles(state, state.sandboxes.get(ended.sandboxId)!, ended)
+    const layerOf = (path: string): string => run.layerOf(path, run.files.get(path))
+    expect([`${parent}/beside`, `${parent}/${name}/inside`].map(layerOf)).toEqual(['volume', 'written'])
     expect(node.files.list(`/srv${parent}/${name}`)).toEqual([])
     const second = await start(image, mounts)
     expect((await second.sh(`ls ${parent}/beside ${parent}/${name}/inside`)).out).toBe(`${parent}/beside\n`)

@@ -61,6 +61,17 @@ test('the checkpoint restores its rows and its workspace', slow, async () => {
   expect(notes()).toBe('first\n')
 })
 
+test('an export that was never opened by this release imports with its rows', slow, async () => {
+  const archive = join(home, 'kept.orrery')
+  for (const words of [
+    ['export', 'kept', archive],
+    ['import', 'copy', archive],
+  ])
+    expect(await orrery(['lab', ...words], { ORRERY_HOME: home })).toMatchObject({ code: 0 })
+  lab = await startLab(['--headless', '--lab', 'copy'], { home })
+  await expectRows('Phobos\nDeimos\n')
+})
+
 test('the lesson continues at its second step, with the pod of the first', slow, async () => {
   const bridge = await connectBridge((await open('--no-open')).facts.window!)
   let state: LessonState | null = null
