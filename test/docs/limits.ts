@@ -215,8 +215,8 @@ the real one may fit. Redis and MongoDB hold all their data in memory.
 
 ### Regular expressions
 
-In [routes](routing.md), Corefiles, RabbitMQ permissions and node tools, a regular expression with lookaround or
-backreferences counts as not matching after about ${count(regexp.nativeStepsMax)} steps.
+In [routes](routing.md), RabbitMQ permissions and node tools, a regular expression with lookaround or
+backreferences ends with an error after about ${count(regexp.nativeStepsMax)} steps.
 
 ## Stories
 
