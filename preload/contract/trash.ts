@@ -1,7 +1,7 @@
 /** "Recently deleted" holds the work that an action deleted or replaced, so that the action can be undone. */
 export const trashLimits = {
   days: 7,
-  /** The oldest entries go first. The newest is kept whatever its size. */
+  /** The oldest entries go first. The largest does not count, and the newest is kept whatever its size. */
   bytes: 2 * 1024 ** 3,
   /** The limit on a small disk, such as a browser's storage. */
   diskShare: 1 / 4,

@@ -116,7 +116,7 @@ ${growthTable()}
 An [exported lab](saved-data.md#export-and-import) may hold ${size(archive.archiveLimits.bytes)} in ${count(archive.archiveLimits.entries)} files and folders, once unpacked. A progress file may have ${size(progressFile.bytesMax)}.
 
 [Recently deleted](saved-data.md#recently-deleted) keeps an entry for ${trash.trashLimits.days} days. It holds ${size(trash.trashLimits.bytes)}, and at most ${trash.trashLimits.diskShare * 100}% of the disk. When it is full,
-Orrery removes the oldest entries, and names them. The newest entry is kept whatever its size.
+Orrery removes the oldest entries, and names them. Its largest entry does not count, and the newest is always kept.
 
 ### Memory in the desktop app
 

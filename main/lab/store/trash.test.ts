@@ -60,7 +60,8 @@ test('the oldest entries make room, and are reported and listed', async () => {
   const { id } = put('a', 40)
   put('b', 40)
   put('c', 40)
-  expect([titles(), titles(trash.list().dropped)]).toEqual([['c', 'b'], ['a']])
+  put('d', 40)
+  expect([titles(), titles(trash.list().dropped)]).toEqual([['d', 'c', 'b'], ['a']])
   expect(messages).toEqual([expect.stringMatching(/removed for good: a$/)])
   expect(fs.readdirSync(join(home, 'trash', id))).toEqual(['entry.json'])
   await expect(trash.takeBack(id, () => {})).rejects.toThrow('was full')
@@ -70,23 +71,29 @@ test('the newest entry is kept whatever its size, and does not push the others o
   put('a', 40)
   put('large', 500)
   expect(titles()).toEqual(['large', 'a'])
-  put('b', 40)
-  expect([titles(), titles(trash.list().dropped)]).toEqual([['b', 'a'], ['large']])
+  put('next', 101)
+  expect([titles(), titles(trash.list().dropped)]).toEqual([['next', 'a'], ['large']])
+})
+
+test.each([100, 500])('a small entry does not push out one of %i bytes', (bytes) => {
+  put('lab', bytes)
+  put('draft', 1)
+  expect(titles()).toEqual(['draft', 'lab'])
 })
 
 test('an entry is the newest even after the clock was set back', () => {
-  const { deletedAt } = put('a', 60)
+  const { deletedAt } = put('a', 160)
   vi.spyOn(Date, 'now').mockReturnValue(deletedAt - dayMs)
-  put('b', 60)
+  put('b', 160)
   expect(titles()).toEqual(['b'])
 })
 
 test('an entry that is being brought back cannot be taken, erased, dropped or expired by another', async () => {
-  const { id, expiresAt } = put('a', 90)
+  const { id, expiresAt } = put('a', 190)
   await trash.takeBack(id, async (content) => {
     await expect(new Trash(home).takeBack(id, () => {})).rejects.toThrow('already being brought back')
     expect(() => new Trash(home).erase(id)).toThrow('already being brought back')
-    put('replaced', 90)
+    put('replaced', 190)
     vi.spyOn(Date, 'now').mockReturnValue(expiresAt)
     trash.prune()
     expect(fs.readdirSync(content)).toEqual(['file'])

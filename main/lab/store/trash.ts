@@ -124,11 +124,11 @@ export class Trash {
   /** An entry that is too large for the room left does not cost the smaller ones behind it their place. */
   #makeRoom(): void {
     // A locked entry is on its way in or out, and its process prunes when it is done.
-    const [newest, ...older] = this.#stored().filter(({ id, dropped }) => !dropped && !this.#isLocked(id))
-    const limit = this.#limit()
-    // One entry above the whole limit would otherwise empty the store.
-    let room = newest && newest.bytes <= limit ? limit - newest.bytes : limit
-    for (const entry of older) {
+    const entries = this.#stored().filter(({ id, dropped }) => !dropped && !this.#isLocked(id))
+    let room = this.#limit()
+    // One large entry does not count, so that it neither empties the store nor is pushed out by a discarded draft.
+    const exempt = entries.find(({ bytes }) => bytes > room) ?? entries.toSorted((a, b) => b.bytes - a.bytes)[0]
+    for (const entry of entries.filter((each) => each !== exempt)) {
       if (entry.bytes <= room) room -= entry.bytes
       else attempt(() => this.#whileLocked(entry.id, () => this.#drop(entry.id)))
     }

@@ -60,11 +60,13 @@ describe('Recently deleted, with a running lab', { timeout: 180_000 }, () => {
   })
 
   test('the command reports an entry that the running lab removed to make room', async () => {
-    mkdirSync(path('b/workspace'))
-    writeFileSync(path('b/workspace/sparse'), '')
-    truncateSync(path('b/workspace/sparse'), trashLimits.bytes + 1)
-    await cli('delete b')
     await cli('save a first')
+    for (const folder of ['b/workspace', 'a/checkpoints/first/workspace']) {
+      mkdirSync(path(folder), { recursive: true })
+      writeFileSync(path(`${folder}/sparse`), '')
+      truncateSync(path(`${folder}/sparse`), trashLimits.bytes + 1)
+    }
+    await cli('delete b')
     const removed = 'removed for good: Lab "b"'
     expect(await cli('checkpoints a --delete first')).toMatchObject({ stderr: expect.stringContaining(removed) })
     expect([lab.stderr(), (await cli('deleted')).stdout]).toEqual([1, 2].map(() => expect.stringContaining(removed)))
