@@ -94,6 +94,22 @@ test('a restore that 0.11 left unfinished is completed, and keeps what it replac
   expect(contents()).toEqual(['mine', 'mine'])
 })
 
+test('a folder of the workspace that cannot be read does not stop a restore', async () => {
+  write('a/workspace/project/root-only/file', 'kept')
+  const real = fs.readdirSync
+  const readdir = vi.spyOn(fs, 'readdirSync').mockImplementation((folder, options) => {
+    if (String(folder).endsWith('root-only')) throw Object.assign(new Error('permission denied'), { code: 'EACCES' })
+    return real(folder, options)
+  })
+  syncBuiltinESMExports()
+  onTestFinished(() => {
+    readdir.mockRestore()
+    syncBuiltinESMExports()
+  })
+  const id = await checkpoints.restore('first')
+  expect(fs.readFileSync(join(new Trash(home).find(id!)!, 'workspace/project/root-only/file'), 'utf8')).toBe('kept')
+})
+
 test('a reset comes back with its picture, and leaves the newer workspace alone', async () => {
   writeLabFile(path('a'), { spec, picture: { look: 'plain' } })
   const id = await checkpoints.removeCluster(spec, 'its reset')

@@ -35,9 +35,14 @@ export async function flushTree(root: string): Promise<void> {
 
 /** Adds up the sizes of a file, or of the files below a folder. Follows no links. */
 export function bytesIn(path: string): number {
-  const stats = lstatSync(path)
-  if (!stats.isDirectory()) return stats.isFile() ? stats.size : 0
-  return readdirSync(path).reduce((sum, name) => sum + bytesIn(join(path, name)), 0)
+  try {
+    const stats = lstatSync(path)
+    if (!stats.isDirectory()) return stats.isFile() ? stats.size : 0
+    return readdirSync(path).reduce((sum, name) => sum + bytesIn(join(path, name)), 0)
+  } catch {
+    // It belongs to another user, or another process has just removed it.
+    return 0
+  }
 }
 
 /** Renames a file or a folder. Across disks it copies first, so `to` still appears whole or not at all. */
