@@ -74,6 +74,18 @@ test('finished, retired and superseded attempts move to Recently deleted, but ne
   ])
 })
 
+test.each([0, 1])('undoing a restart ends on the side of the branch that was shown (%i)', async (shown) => {
+  const { home, store, save, deleted } = open()
+  const folders = [save('a'), save('a')].sort()
+  for (const [index, folder] of folders.entries()) {
+    writeFileSync(join(folder, 'disk'), String(index))
+    store.retire(folder, index === shown ? 'restarted' : 'other-side')
+  }
+  store.sweep()
+  for (const { id } of deleted()) await bringBack(home, id)
+  expect(readFileSync(join(store.list().attempts[0]!.folder, 'disk'), 'utf8')).toBe(String(shown))
+})
+
 test('an attempt that Recently deleted cannot take stays where it is', () => {
   const { home, store, save } = open()
   const folder = save('a')

@@ -1,5 +1,5 @@
 import { createHash, randomUUID } from 'node:crypto'
-import { existsSync, mkdirSync, readdirSync, statSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import * as v from 'valibot'
 import { savedLessonsMax } from '../../../../preload/contract/study.ts'
@@ -7,7 +7,7 @@ import type { TrashEntry } from '../../../../preload/contract/trash.ts'
 import { recordingFolder } from '../../../cluster-thread/storage-layout.ts'
 import { removePathSync } from '../../../kernel/busy-files.node.ts'
 import { readTextFile } from '../../host/read-text-file.ts'
-import { movePathSync, privateFolders } from '../../store/folders.ts'
+import { bytesIn, movePathSync, privateFolders } from '../../store/folders.ts'
 import { writePrivate } from '../../store/lab-file.ts'
 import { lockHolder, lockLab } from '../../store/lock.ts'
 import { Trash } from '../../store/trash.ts'
@@ -148,21 +148,27 @@ export class SavedAttempts {
 
   /** Moves retired and finished attempts to Recently deleted. Returns the others that are not running, latest first. */
   sweep(warnings: string[] = []): SavedAttempt[] {
-    return this.#folders(warnings)
-      .filter((folder) => !this.#isRunning(folder))
-      .flatMap((folder) => {
-        try {
-          const attempt = readAttempt(folder)
-          const retirement = retirementOf(folder) ?? (attempt?.finished ? 'completed' : undefined)
-          if (attempt && !retirement) return [attempt]
-          if (attempt) this.discard(attempt, retirement)
-          else this.remove(folder)
-        } catch (error) {
-          warnings.push((error as Error).message)
-        }
-        return []
+    const kept: SavedAttempt[] = []
+    const otherSides: SavedAttempt[] = []
+    const orWarn = (work: () => unknown): void => {
+      try {
+        work()
+      } catch (error) {
+        warnings.push((error as Error).message)
+      }
+    }
+    for (const folder of this.#folders(warnings).filter((each) => !this.#isRunning(each)))
+      orWarn(() => {
+        const attempt = readAttempt(folder)
+        const retirement = retirementOf(folder) ?? (attempt?.finished ? 'completed' : undefined)
+        if (!attempt) this.remove(folder)
+        else if (!retirement) kept.push(attempt)
+        else if (retirement === 'other-side') otherSides.push(attempt)
+        else this.discard(attempt, retirement)
       })
-      .sort((a, b) => b.savedAt - a.savedAt)
+    // Undo brings back the newest entry first, so it ends on the side of a branch that was shown.
+    for (const attempt of otherSides) orWarn(() => this.discard(attempt, 'other-side'))
+    return kept.sort((a, b) => b.savedAt - a.savedAt)
   }
 
   /** Returns what the user has not been told yet about attempts that made room. */
@@ -293,15 +299,4 @@ function isBrief({ session }: SavedAttempt): boolean {
 }
 
 /** Without the recording, which a crash leaves behind. */
-function sizeOf(folder: string, skipped: string = join(folder, recordingFolder)): number {
-  try {
-    return readdirSync(folder, { withFileTypes: true }).reduce((sum, entry) => {
-      const path = join(folder, entry.name)
-      if (path === skipped) return sum
-      return sum + (entry.isDirectory() ? sizeOf(path, skipped) : entry.isFile() ? statSync(path).size : 0)
-    }, 0)
-  } catch {
-    // Another process has just removed it.
-    return 0
-  }
-}
+const sizeOf = (folder: string): number => bytesIn(folder) - bytesIn(join(folder, recordingFolder))
