@@ -9,6 +9,7 @@ import { labNameProblem } from '../host/paths.ts'
 import { readTextFile } from '../host/read-text-file.ts'
 import { privateFolders } from '../store/folders.ts'
 import { writePrivate } from '../store/lab-file.ts'
+import { labelIn } from '../store/lab-trash.ts'
 import { Trash } from '../store/trash.ts'
 
 const version = 1
@@ -68,8 +69,10 @@ export class DraftFiles {
   /** Moves a draft to Recently deleted, if it is stored. */
   discard(source: DraftSource): TrashEntry | undefined {
     const path = this.#pathsOf(source).find((each) => existsSync(each))
+    if (path === undefined) return undefined
     const label = { kind: 'draft', title: `Draft of ${source.name}`, details: { lab: source.lab } }
-    return path === undefined ? undefined : new Trash(this.#home).put(path, label)
+    const lab = this.#labFolder(source.lab)
+    return new Trash(this.#home).put(path, lab ? labelIn(lab, label) : label)
   }
 
   /** Stores the draft in the file `path`, and moves one with the same key to Recently deleted. */

@@ -69,6 +69,20 @@ test('a discarded draft comes back, and so does the draft that it replaces', asy
   expect([texts, list()]).toEqual([['first', 'second'], [draftOf({ text: 'second' })]])
 })
 
+test('a discarded draft comes back to its renamed lab, not to a later one of that name', async () => {
+  const home = scratchFolder()
+  const labs = new LabStore(home)
+  const { write, discard, list } = open(home)
+  const draft = draftOf({ type: 'file', lab: 'one' })
+  await labs.create('one', defaultSpec('one'))
+  await write(draft)
+  await discard(draft)
+  await labs.rename('one', 'two')
+  await labs.create('one', defaultSpec('one'))
+  await bringBack(home, new Trash(home).list().entries[0]!.id)
+  expect(list()).toEqual([{ ...draft, lab: 'two' }])
+})
+
 test.each([
   ['a Secret', 'apiVersion: v1\nkind: Secret\ndata:\n  a: hunter2x'],
   ['a Secret in JSON', '{"kind":"Secret","stringData":{"a":"hunter2x"}}'],
