@@ -16,6 +16,7 @@ const waysBack: Readonly<Record<string, () => Promise<WayBack>>> = {
   draft: async () => (await import('./drafts/way-back.ts')).bringBackDraft,
   exam: async () => (await import('./lessons/exam/ways-back.ts')).bringBackExam,
   'exam-task': async () => (await import('./lessons/exam/ways-back.ts')).bringBackExamTask,
+  exercise: async () => (await import('./exercises/way-back.ts')).bringBackExercise,
   lesson: async () => (await import('./lessons/attempts/way-back.ts')).bringBackLesson,
   progress: async () => (await import('./lessons/backup/stores.ts')).bringBackProgress,
 }

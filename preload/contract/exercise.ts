@@ -50,6 +50,8 @@ export type ExerciseState = { readonly id: string } & (
   | {
       readonly phase: 'repairing'
       readonly commands: readonly string[]
+      /** What had been written when this exercise was discarded, if it was brought back. */
+      readonly text?: ExerciseText | undefined
       /** Why the last attempt made no exercise. */
       readonly failure?: { readonly message: string; readonly omissions: readonly Omission[] } | undefined
     }
@@ -66,14 +68,17 @@ export interface ExerciseChoices {
   readonly withSolution: boolean
 }
 
+export type ExerciseText = Pick<ExerciseChoices, 'title' | 'task'>
+
 export interface ExerciseCalls {
-  /** Takes the shown lab's present state as the start, in place of an earlier one. */
+  /** Takes the shown lab's present state as the start, in place of an earlier one, which is discarded. */
   'exercise.markStart': { readonly argument: null; readonly result: null }
   /** Takes the present state as repaired. The outcome arrives in `exercise.state`. */
   'exercise.propose': { readonly argument: null; readonly result: null }
   /** Returns to the repair, and keeps the start. */
   'exercise.resume': { readonly argument: null; readonly result: null }
-  'exercise.discard': { readonly argument: null; readonly result: null }
+  /** A stored lab's exercise goes to Recently deleted, with the text. */
+  'exercise.discard': { readonly argument: ExerciseText | null; readonly result: null }
   /** The lesson's file, in base64. */
   'exercise.pack': { readonly argument: ExerciseChoices; readonly result: string }
 }

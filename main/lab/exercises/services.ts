@@ -5,6 +5,7 @@ import {
   type ExerciseCalls,
   type ExerciseState,
   type ExerciseStreams,
+  type ExerciseText,
 } from '../../../preload/contract/exercise.ts'
 import type { LabServices } from '../../../preload/contract/services.ts'
 import type { ConsoleBridge } from '../../cluster/console/console-services.ts'
@@ -17,7 +18,7 @@ import type { Lab } from '../lifecycle/lab.ts'
 import { unlessBlocked } from '../lifecycle/unless-blocked.ts'
 import type { Draft } from './lesson-files.ts'
 import { makeInThread } from './maker-thread.ts'
-import { loadStart, removeStart, saveCommands, saveStart, type MarkedStart } from './marked-start.ts'
+import { loadStart, saveCommands, saveStart, trashStart, type MarkedStart } from './marked-start.ts'
 import { repairCommand } from './typed-commands.ts'
 
 export interface ExerciseServices {
@@ -81,8 +82,13 @@ function stored(lab: Lab): MarkedStart | undefined {
 const workOn = (lab: Lab, marked: MarkedStart): Work => ({
   ...marked,
   lab,
-  state: { id: marked.id, phase: 'repairing', commands: marked.commands.map(({ text }) => text) },
+  state: { id: marked.id, phase: 'repairing', commands: marked.commands.map(({ text }) => text), text: marked.text },
 })
+
+const reloads = new WeakMap<CurrentLab<Lab>, () => void>()
+
+/** Call after the exercise in the folder of the user's lab was replaced. */
+export const reloadExercise = (current: CurrentLab<Lab>): void => reloads.get(current)?.()
 
 /** Holds each lab's exercise while it is being made. A stored lab keeps its start and commands until they are discarded. */
 export function exerciseServices(current: CurrentLab<Lab>): ExerciseServices {
@@ -137,9 +143,13 @@ export function exerciseServices(current: CurrentLab<Lab>): ExerciseServices {
     work?.listening?.stop()
     works.set(lab, null)
   }
-  function discard(lab: Lab): void {
-    if (!workOf(lab)) return
-    if (!lab.options.ephemeral) removeStart(lab.folder)
+  async function discard(lab: Lab, text: ExerciseText | null): Promise<void> {
+    const work = workOf(lab)
+    if (work && text) {
+      work.text = { title: String(text.title), task: String(text.task) }
+      store(work, saveCommands)
+    }
+    if (!lab.options.ephemeral) await trashStart(lab.folder)
     forget(lab)
   }
   async function propose(own: Work): Promise<void> {
@@ -163,6 +173,12 @@ export function exerciseServices(current: CurrentLab<Lab>): ExerciseServices {
     done = Promise.all([done, making])
   }
 
+  reloads.set(current, () => {
+    forget(current.own)
+    works.delete(current.own)
+    workOf(current.own)
+    notify()
+  })
   current.onChange(() => {
     // The user's lab may restart behind a lesson.
     workOf(current.own)
@@ -176,14 +192,14 @@ export function exerciseServices(current: CurrentLab<Lab>): ExerciseServices {
           const { lab } = current
           const start = await capture(lab)
           const work = workOn(lab, { id: `exercise-${randomUUID()}`, start, commands: [] })
-          forget(lab)
+          await discard(lab, null)
           works.set(lab, work)
           recordCommands(work)
           store(work, saveStart)
         }),
       'exercise.propose': () => act(() => propose(shown())),
       'exercise.resume': () => act(() => repairing(shown())),
-      'exercise.discard': () => act(() => discard(current.lab)),
+      'exercise.discard': (text) => act(() => workOf(current.lab) && discard(current.lab, text)),
       'exercise.pack': (choices) =>
         ask(async () => {
           const { draft, state } = shown()

@@ -3,6 +3,7 @@ import { reactive, ref, watch } from 'vue'
 import { call } from '../bridge/bridge.ts'
 import { useLatest } from '../bridge/stream.ts'
 import { askFirst, waysBack } from './confirmation.ts'
+import { useLab } from './lab.ts'
 import { usePanel } from './panel.ts'
 import { reportFailure } from './report-failure.ts'
 
@@ -16,15 +17,20 @@ export const useExercise = defineStore('exercise', () => {
   const show = (): void => panel.show({ part: 'exercise', title: 'Make an exercise', stays: true })
   watch(
     () => state.value?.id,
-    (id) => (id === undefined ? panel.remove('exercise') : show()),
+    (id) => {
+      if (id === undefined) return panel.remove('exercise')
+      if (state.value?.phase === 'repairing' && !form.title && !form.task) Object.assign(form, state.value.text)
+      show()
+    },
   )
+  const wayBack = (): string => (useLab().state?.ephemeral ? waysBack.none : waysBack.trash)
 
   async function markStart(): Promise<void> {
     const question = {
       title: 'Mark the start again?',
       action: 'Mark it again',
-      text: 'The lab as it is now replaces the marked start, and the commands of your repair are forgotten.',
-      wayBack: waysBack.none,
+      text: 'The lab as it is now replaces the marked start and the commands of your repair.',
+      wayBack: wayBack(),
     }
     const confirmed = state.value ? await askFirst(question) : { call }
     await confirmed?.call('exercise.markStart', null).catch(reportFailure('The start was not marked'))
@@ -46,12 +52,14 @@ export const useExercise = defineStore('exercise', () => {
         title: 'Discard the exercise?',
         action: 'Discard',
         text: 'This deletes the marked start, and the text that you wrote. Your lab is not changed.',
-        wayBack: waysBack.none,
+        wayBack: wayBack(),
       }
       const confirmed = isSaved ? { call } : await askFirst(question)
       if (!confirmed) return
-      await confirmed.call('exercise.discard', null).catch(reportFailure('The exercise was not discarded'))
-      Object.assign(form, { title: '', task: '', withSolution: true })
+      await confirmed
+        .call('exercise.discard', { title: form.title, task: form.task })
+        .then(() => Object.assign(form, { title: '', task: '', withSolution: true }))
+        .catch(reportFailure('The exercise was not discarded'))
     },
   }
 })
