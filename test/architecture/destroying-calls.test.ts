@@ -46,6 +46,6 @@ test('the check finds a call that bypasses the dialog', () => {
 })
 
 test('only the confirm dialog hands out its answer', () => {
-  const importers = sources.filter(({ text }) => /import \{[^}]*\bconfirmed\b/.test(text)).map(({ file }) => file)
+  const importers = sources.filter(({ text }) => /import \{[^}]*\bnewConfirmed\b/.test(text)).map(({ file }) => file)
   expect(importers).toEqual(['shared/components/ConfirmDialog.vue'])
 })

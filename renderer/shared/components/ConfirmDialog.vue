@@ -10,7 +10,7 @@ import {
   DialogClose,
   DialogContent,
 } from 'reka-ui'
-import { confirmed, type Confirmed } from '../stores/confirmation.ts'
+import { newConfirmed, type Confirmed } from '../stores/confirmation.ts'
 
 /** The window's only confirmation. Without a `trigger` slot, it opens at once. `askFirst` opens it from code. */
 defineProps<{
@@ -54,7 +54,7 @@ function focusDialog(event: Event): void {
             class="button"
             :class="wayBack ? 'danger' : 'primary'"
             :disabled="disabled"
-            @click.capture="emit('confirm', confirmed)"
+            @click.capture="emit('confirm', newConfirmed())"
           >
             {{ action }}
           </AlertDialogAction>

@@ -1,7 +1,7 @@
 import { shallowRef } from 'vue'
 import { trashLimits } from '../../../preload/contract/trash.ts'
 import { call } from '../bridge/bridge.ts'
-import { withUndo } from './undo.ts'
+import { undoableAction } from './undo.ts'
 
 export interface Question {
   /** Such as `Reset the lab?`. */
@@ -18,11 +18,15 @@ export interface Question {
 
 /** What the confirm dialog hands over. A call that destroys work is made only through it. */
 export interface Confirmed {
-  /** Calls the lab, and then offers to undo what the call moved to Recently deleted. */
+  /** Calls the lab, and then offers to undo what the answer's calls moved to Recently deleted. */
   readonly call: typeof call
 }
 
-export const confirmed: Confirmed = { call: (name, argument) => withUndo(() => call(name, argument)) }
+/** Only the confirm dialog calls this. */
+export function newConfirmed(): Confirmed {
+  const withUndo = undoableAction()
+  return { call: (name, argument) => withUndo(() => call(name, argument)) }
+}
 
 export const waysBack = {
   trash: `You can bring it back for ${trashLimits.days} days, from Recently deleted in Labs.`,

@@ -1,6 +1,6 @@
 import { shallowRef } from 'vue'
 import { capitalized } from '../../../preload/contract/letter-case.ts'
-import type { TrashEntry } from '../../../preload/contract/trash.ts'
+import type { BroughtBack, TrashEntry } from '../../../preload/contract/trash.ts'
 import { isOffered } from '../bridge/availability.ts'
 import { call } from '../bridge/bridge.ts'
 import { progressRevision } from './progress-revision.ts'
@@ -24,15 +24,18 @@ export function showUndoNotice(notice: UndoNotice): void {
   timer = setTimeout(() => (undoNotice.value = undefined), shownMs)
 }
 
-/** Brings back an entry of Recently deleted, and says where it is now. */
-export async function bringBack(id: string): Promise<void> {
-  const { message, undo } = await call('trash.bringBack', { id })
+/** Brings back entries of Recently deleted, in this order, and says where they are now. */
+export async function bringBack(ids: readonly string[]): Promise<void> {
+  const results: BroughtBack[] = []
+  for (const id of ids) results.push(await call('trash.bringBack', { id }))
   progressRevision.value++
-  showUndoNotice({ title: capitalized(message), detail: '', undo: undo === undefined ? undefined : undoing(undo) })
+  const [title = '', ...others] = results.map(({ message }) => capitalized(message))
+  const replaced = results.flatMap(({ undo }) => undo ?? []).reverse()
+  showUndoNotice({ title, detail: others.join(' · '), undo: replaced.length > 0 ? undoing(replaced) : undefined })
 }
 
-const undoing = (id: string) => (): Promise<void> =>
-  bringBack(id).catch((error: unknown) => useToasts().failure('It was not brought back', error))
+const undoing = (ids: readonly string[]) => (): Promise<void> =>
+  bringBack(ids).catch((error: unknown) => useToasts().failure('It was not brought back', error))
 
 /** Undefined if the list cannot be read. That costs only the toast, and Labs shows the reason. */
 async function listTrash(): Promise<readonly TrashEntry[] | undefined> {
@@ -40,11 +43,16 @@ async function listTrash(): Promise<readonly TrashEntry[] | undefined> {
   return (await call('trash.list', null).catch(() => undefined))?.entries
 }
 
-/** Does `work`, and offers Undo if it added an entry to Recently deleted. */
-export async function withUndo<Result>(work: () => Promise<Result>): Promise<Result> {
-  const before = await listTrash()
-  const result = await work()
-  const added = before && (await listTrash())?.find(({ id }) => !before.some((each) => each.id === id))
-  if (added) showUndoNotice({ title: 'Moved to Recently deleted', detail: added.title, undo: undoing(added.id) })
-  return result
+/** Returns a wrapper for the steps of one action. After each, it offers to undo all that they added to Recently deleted. */
+export function undoableAction(): <Result>(step: () => Promise<Result>) => Promise<Result> {
+  let before: readonly TrashEntry[] | undefined
+  return async (step) => {
+    const known = (before ??= await listTrash())
+    const result = await step()
+    const added = (known && (await listTrash())?.filter(({ id }) => !known.some((each) => each.id === id))) ?? []
+    if (added.length === 0) return result
+    const detail = added.map(({ title }) => title).join(' · ')
+    showUndoNotice({ title: 'Moved to Recently deleted', detail, undo: undoing(added.map(({ id }) => id)) })
+    return result
+  }
 }

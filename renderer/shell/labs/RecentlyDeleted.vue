@@ -41,7 +41,7 @@ async function restore({ id, kind, title }: TrashEntry): Promise<void> {
     text: `${title} replaces that lab’s present state. If the lab is running, it restarts.`,
     wayBack: `The present state moves to Recently deleted, for ${trashLimits.days} days.`,
   }
-  if (kind !== 'lab-state' || (await askFirst(question))) await props.run(() => bringBack(id))
+  if (kind !== 'lab-state' || (await askFirst(question))) await props.run(() => bringBack([id]))
 }
 
 async function erase({ id, title, bytes }: TrashEntry): Promise<void> {
