@@ -14,7 +14,9 @@ export async function doubleClick(app: DesktopApp, target: Locator): Promise<voi
   const { x, y } = await centreOf(target)
   const window = await app.window()
   const above = window.height - (await app.page.evaluate(() => innerHeight))
-  await app.page.evaluate(`window.releases = 0; window.count ??= () => releases++; addEventListener('pointerup', count, true)`)
+  await app.page.evaluate(
+    `window.releases = 0; window.count ??= () => releases++; addEventListener('pointerup', count, true)`,
+  )
   const place = [x, y + above].map((each) => each.toFixed())
   await app.display.run('xdotool', 'mousemove', '--window', window.id, ...place)
   await app.display.run('xdotool', 'click', '--repeat', '2', '--delay', '120', '1')
