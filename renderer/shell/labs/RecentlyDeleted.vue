@@ -61,8 +61,12 @@ async function erase({ id, title, bytes }: TrashEntry): Promise<void> {
     <p v-if="error" class="problem selectable" role="alert">{{ error }}</p>
     <template v-else-if="list">
       <p class="second">
-        What you delete, reset or replace stays here for {{ trashLimits.days }} days. Above
-        {{ bytesText(list.bytesMax) }}, the oldest entries go sooner.
+        What you delete, reset or replace stays here for {{ trashLimits.days }} days.
+        {{
+          list.entries.length > 0
+            ? `Above ${bytesText(list.bytesMax)}, the oldest entries go sooner.`
+            : 'Nothing is here now.'
+        }}
       </p>
       <div v-for="entry in list.entries" :key="entry.id" class="entry" role="group" :aria-label="entry.title">
         <p>

@@ -56,7 +56,8 @@ describe.runIf(hasDesktop)(
     let lineCount = 0
     /** Runs a line in the shown cluster's terminal, and tells whether it succeeded. */
     async function succeeds(line: string): Promise<boolean> {
-      await closeLabs()
+      // Some views hide the terminal.
+      await go('map')
       const terminal = app.page.locator('[data-session]:visible').last()
       const mark = `status${++lineCount}=`
       await terminal
@@ -288,16 +289,17 @@ describe.runIf(hasDesktop)(
     test('Delete objects, and terminate an instance', async () => {
       const row = (): Locator => app.page.getByRole('row', { name: /\bwork\b/ })
       const deletion = { action: 'Delete', hasWork: hasObject('configmap work') }
-      await go('objects/configmaps')
-      await row().click()
       await survivesAccidents({
         ...deletion,
-        reach: () =>
-          button('Actions')
-            .click()
-            .then(() => app.page.getByRole('menuitem', { name: 'Delete' })),
+        async reach() {
+          await go('objects/configmaps')
+          await row().click()
+          await button('Actions').click()
+          return app.page.getByRole('menuitem', { name: 'Delete' })
+        },
         title: 'Delete this ConfigMap?',
       })
+      await go('objects/configmaps')
       await row().getByRole('checkbox').click()
       const selection = { ...deletion, reach: () => Promise.resolve(button('Delete…')), title: 'Delete 1 configmap?' }
       await survivesAccidents(selection)
