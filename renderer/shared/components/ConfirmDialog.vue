@@ -65,13 +65,12 @@ function focusDialog(event: Event): void {
 </template>
 
 <style>
-/* It may open over another dialog. */
+/* It may open over another dialog, so it is level with the dialogs, and the later one is on top. */
 .shade.confirm-shade {
-  z-index: 32;
+  z-index: 31;
 }
-.dialog.confirm-dialog {
+.confirm-dialog {
   top: 20vh;
-  z-index: 33;
   display: flex;
   flex-direction: column;
   gap: var(--space-3);

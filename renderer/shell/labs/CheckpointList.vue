@@ -51,7 +51,24 @@ async function remove(name: string): Promise<void> {
     text: `This deletes checkpoint \`${name}\`. The lab is not changed.`,
     wayBack: waysBack.trash,
   })
-  if (confirmed) act(() => confirmed.call('checkpoint.delete', { name }).then(() => `Deleted “${name}”.`))
+  if (!confirmed) return
+  act(async () => {
+    await confirmed.call('checkpoint.delete', { name }).catch((error: Error) => eraseIfDiskIsFull(name, error))
+    return `Deleted “${name}”.`
+  })
+}
+
+/** Recently deleted cannot take an entry on a full disk, where deleting a checkpoint is the way to free space. */
+async function eraseIfDiskIsFull(name: string, error: Error): Promise<void> {
+  if (!error.message.includes('disk is full')) throw error
+  const confirmed = await askFirst({
+    title: 'Erase the checkpoint permanently?',
+    action: 'Erase',
+    text: `The disk is full, so Recently deleted cannot keep checkpoint \`${name}\`. Erasing it frees its space.`,
+    wayBack: waysBack.none,
+  })
+  if (!confirmed) throw error
+  await confirmed.call('checkpoint.delete', { name, permanently: true })
 }
 
 function exportLab(name?: string): void {

@@ -140,7 +140,7 @@ useIntervalFn(() => void refresh(), refreshMs)
             <RecentlyDeleted v-if="!creating" :labs="labs" :run="run" />
           </fieldset>
         </div>
-        <div v-if="!creating" class="heading">
+        <div v-if="!creating" class="heading footer">
           <button class="button" :disabled="busy" @click="openExample(run)">
             {{ appCommands[lab.state?.example ? 'lab.suggestions' : 'lab.example'].title }}
           </button>
@@ -167,6 +167,10 @@ useIntervalFn(() => void refresh(), refreshMs)
   display: flex;
   align-items: center;
   gap: var(--space-2);
+}
+.labs-dialog .footer {
+  padding-top: var(--space-3);
+  border-top: 1px solid var(--hairline-strong);
 }
 .labs-dialog h1 {
   flex: 1;

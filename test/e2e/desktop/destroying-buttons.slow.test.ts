@@ -83,8 +83,8 @@ describe.runIf(hasDesktop)(
     async function look(name: string): Promise<void> {
       const folder = process.env.ORRERY_SCREENSHOTS
       if (!folder) return
-      for (const theme of ['light', 'dark']) {
-        await app.page.evaluate((each) => (document.documentElement.dataset['theme'] = each), theme)
+      for (const theme of ['light', 'dark'] as const) {
+        await app.page.emulateMedia({ colorScheme: theme })
         await settled(app.page)
         await app.page.screenshot({ path: join(folder, `${name.replace(/\W+/g, '-')}-${theme}.png`) })
       }
@@ -112,6 +112,7 @@ describe.runIf(hasDesktop)(
       await confirm(destroyer)
       const moved = toast('Moved to Recently deleted')
       await moved.waitFor()
+      await look('toast')
       expect(trashed()).toBeGreaterThan(before)
       return button('Undo', moved)
     }
@@ -129,12 +130,12 @@ describe.runIf(hasDesktop)(
       await look('list')
       await button('Bring back', entry).click()
       if (new Trash(home).list().entries[0]?.kind === 'lab-state') await button('Bring back', question()).click()
-      await button('Dismiss', toast(/ back\b/)).click()
+      await button('Dismiss', toast(/(is|are) back/)).click()
     }
 
     async function undoFromToast(destroyer: Destroyer): Promise<void> {
       await (await destroy(destroyer)).click()
-      await button('Dismiss', toast(/ back\b/)).click()
+      await button('Dismiss', toast(/(is|are) back/)).click()
     }
 
     /** Tries the accidents. Then it confirms and undoes twice: from the toast, and from the list after a restart. */
@@ -170,6 +171,7 @@ describe.runIf(hasDesktop)(
       await doubleClick(app, button('Power off', app.page.getByRole('main')))
       await app.page.getByText('worker-1 is powered off').first().waitFor()
       expect(await succeeds('ssh worker-1 true')).toBe(false)
+      await go('map/node/worker-1')
       await doubleClick(app, button('Power on', app.page.getByRole('main')).first())
       await run('ssh worker-1 true')
 
@@ -490,7 +492,7 @@ describe.runIf(hasDesktop)(
       await survivesAccidents(shop)
       await confirm(shop)
       await button('Undo', toast('before its reset')).click({ timeout: 300_000 })
-      await toast(/ back\b/).waitFor({ timeout: 300_000 })
+      await toast(/(is|are) back/).waitFor({ timeout: 300_000 })
       await expectWork(shop, true)
     })
   },
