@@ -30,6 +30,7 @@ export function newConfirmed(): Confirmed {
 
 export const waysBack = {
   trash: `You can bring it back for ${trashLimits.days} days, from Recently deleted in Labs.`,
+  state: `You can bring back the lab’s present state for ${trashLimits.days} days, from Recently deleted in Labs.`,
   none: 'This cannot be undone.',
 } as const
 

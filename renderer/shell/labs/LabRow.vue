@@ -120,7 +120,7 @@ async function remove(): Promise<void> {
         <ConfirmDialog
           title="Remove a worker?"
           action="Remove worker"
-          :way-back="waysBack.trash"
+          :way-back="waysBack.state"
           @confirm="removeWorker"
         >
           <template #trigger>

@@ -38,7 +38,7 @@ async function restore({ id, kind, title }: TrashEntry): Promise<void> {
   const question = {
     title: 'Bring back this state?',
     action: 'Bring back',
-    text: `${title} replaces that lab’s present state. If the lab is running, it restarts.`,
+    text: `${title}. This replaces the lab’s present state, and restarts the lab if it is running.`,
     wayBack: `The present state moves to Recently deleted, for ${trashLimits.days} days.`,
   }
   if (kind !== 'lab-state' || (await askFirst(question))) await props.run(() => bringBack([id]))
@@ -48,7 +48,7 @@ async function erase({ id, title, bytes }: TrashEntry): Promise<void> {
   const confirmed = await askFirst({
     title: 'Erase it permanently?',
     action: 'Erase',
-    text: `${title} is erased, which frees ${bytesText(bytes)}.`,
+    text: `${title}. Erasing it frees ${bytesText(bytes)}.`,
     wayBack: waysBack.none,
   })
   if (confirmed) await props.run(() => confirmed.call('trash.erase', { id }))

@@ -24,7 +24,7 @@ export const restoreQuestion = (checkpoint: string): Question => ({
   title: 'Restore the checkpoint?',
   action: 'Restore',
   text: `The lab restarts with the cluster and workspace of \`${checkpoint}\`. That replaces its present state.`,
-  wayBack: waysBack.trash,
+  wayBack: waysBack.state,
 })
 
 export const momentText = (wallTime: number): string =>

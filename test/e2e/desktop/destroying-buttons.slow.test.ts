@@ -128,8 +128,9 @@ describe.runIf(hasDesktop)(
       const entry = deleted().getByRole('group').first()
       await entry.getByText(/expires/).waitFor()
       await look('list')
+      const asks = new Trash(home).list().entries[0]!.kind === 'lab-state'
       await button('Bring back', entry).click()
-      if (new Trash(home).list().entries[0]?.kind === 'lab-state') await button('Bring back', question()).click()
+      if (asks) await button('Bring back', question()).click()
       await button('Dismiss', toast(/(is|are) back/)).click()
     }
 
