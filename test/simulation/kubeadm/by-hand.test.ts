@@ -4,7 +4,8 @@ import { join } from 'node:path'
 import { beforeAll, expect, test } from 'vitest'
 import { emptySpec } from '../../../main/cluster/spec/spec.ts'
 import { FileBacking } from '../../../main/kernel/disk.node.ts'
-import { adminShell } from '../support/admin-shell.ts'
+import { adminShell, apply } from '../support/admin-shell.ts'
+import { calico } from '../support/calico.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'orrery-by-hand-'))
@@ -68,7 +69,7 @@ test("the control plane runs from the user's CA, port and Service range", async 
   await ok(`${install('kubectl')}; mkdir -p /srv/pki ~/.kube; cd /srv/pki
     openssl req -x509 -newkey ec -noenc -keyout ca.key -out ca.crt -subj /CN=own-root -sha384
     identity() {
-      openssl req -newkey ec -noenc -keyout $1.key -subj $2 -addext subjectAltName=IP:192.168.64.\${3:-10} |
+      openssl req -newkey ec -noenc -keyout $1.key -subj $2 -addext subjectAltName=IP:192.168.64.\${3:-10},IP:172.20.0.1 |
         openssl x509 -req -CA ca.crt -CAkey ca.key -copy_extensions copy -out $1.crt
       export KUBECONFIG=$1.conf
       kubectl config set-cluster own --server https://192.168.64.10:8443 --certificate-authority ca.crt --embed-certs
@@ -145,4 +146,18 @@ test('the cluster works again after a restart of the lab', async () => {
   await eventually(call)
   expect(await ok('hostname', 'node-0')).toBe('left')
   await ok('kubectl create deployment later --image nginx; kubectl rollout status deployment later --timeout 2m')
+})
+
+test('the bridge plugin ignores NetworkPolicies, and Calico enforces them', async () => {
+  const plugins = () => lab.cluster.observer.evidence.view().networkPlugins
+  await ok(
+    apply(
+      '{ apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: { name: deny }, spec: { podSelector: {} } }',
+    ),
+  )
+  expect(await ok(`sleep 3; ${call}`)).toContain('Welcome to nginx')
+  expect(plugins()).toEqual({ left: 'bridge', right: 'bridge' })
+  await ok(calico)
+  expect(await fails(`sleep 10; ${call}`)).toContain('curl: (28)')
+  expect(plugins()).toEqual({ left: 'calico', right: 'calico' })
 })
