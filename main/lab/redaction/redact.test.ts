@@ -71,6 +71,55 @@ test.each([
   expect(result).toEqual({ object: make('placeholder'), fields: [expect.any(String)] })
 })
 
+test.each([
+  ['DB_PW', 'SECRET'],
+  ['DBPASS', 'SECRET'],
+  ['DB_PASSWORD_PROD', 'SECRET'],
+  ['password.txt', 'SECRET'],
+  ['ODBC', 'Server=db;Uid=sa;Pwd=SECRET;'],
+  ['a.yaml', 'db:\n  password: |\n    SECRET\n  user: app\n'],
+  ['a.yaml', 'password: >-\n  SECRET\n'],
+  ['application.yaml', 'password: ${DB_PASSWORD:SECRET}\n'],
+  ['start.sh', 'login "${DB_PASSWORD:-SECRET}"\n'],
+  ['a.py', 'os.environ.get("DB_PASSWORD", "SECRET")'],
+  ['a.js', "connect(process.env.DB_PASSWORD || 'SECRET')"],
+  ['wp-config.php', "define( 'DB_PASSWORD', 'SECRET' );"],
+  ['a.php', "['password' => 'SECRET']"],
+  ['init.js', 'db.createUser({ user: "app", pwd: "SECRET" })'],
+  ['init.sql', "ALTER USER app IDENTIFIED WITH mysql_native_password BY 'SECRET';"],
+  ['settings.xml', '<password>SECRET</password>'],
+  ['beans.xml', '<property name="password" value="SECRET"/>'],
+  ['fluent-bit.conf', '[OUTPUT]\n    HTTP_Passwd SECRET\n'],
+  ['redis.conf', 'requirepass SECRET\n'],
+  ['users.acl', 'user default on >SECRET ~* +@all\n'],
+  ['haproxy.cfg', '  stats auth admin:SECRET\n'],
+  ['.netrc', 'machine db login app password SECRET\n'],
+  ['.pgpass', 'db:5432:shop:app:SECRET\n'],
+  ['userlist.txt', '"app" "SECRET"\n'],
+  ['alertmanager.yml', 'api_url: https://hooks.slack.com/services/SECRET\n'],
+])('the entry %s loses its password and keeps its syntax: %j', (key, text) => {
+  const make = (word: string) => configMap({ [key]: text.replace('SECRET', word) })
+  for (const word of ['heron', 'walnut27heron']) expect(redacted(make(word))).toEqual([make('placeholder')])
+})
+
+test("a password's hash is replaced", () => {
+  const make = (hash: string) => configMap({ auth: `admin:${hash}\n` })
+  expect(redacted(make(`$2y$05$${'aB3./'.repeat(10)}`))).toEqual([make('placeholder')])
+})
+
+test('settings and code that only mention a password stay', () => {
+  const settings = configMap({
+    PASSWORD_ENCRYPTION: 'scram-sha-256',
+    CACHE_BYPASS: 'always',
+    PWD: '/app',
+    'a.sh': 'echo ${PASSWORD:-} ${PASSWORD:0:4} ${PASSWORD:?missing} ${PASSWORD:-$OTHER}\npasswd root\n',
+    'a.py': 'fields = ["user", "password", "email"]\nask("Your password: " + hint + "?")\n',
+    'nginx.conf': 'memcached_pass cache:11211;\nproxy_pass http://web;\n',
+    'a.xml': '<password>${env.PASSWORD}</password>',
+  })
+  expect(redact(settings)).toEqual([{ object: settings, fields: [] }])
+})
+
 test('different passwords stay different, and their fields are listed', () => {
   expect(redact(secret({ password: 'right-one-1' }), pod(env({ DB_PASSWORD: '@wrong' })))).toEqual([
     { object: secret({ password: 'placeholder' }), fields: ['stringData.password'] },

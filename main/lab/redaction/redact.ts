@@ -14,6 +14,7 @@ import { replaceSpans, spansIn, spansInWords } from '../../api/machinery/masking
 import { KnownValues, searchedLengthMin } from './known-values.ts'
 import { MadeUpValues } from './made-up-values.ts'
 import { withTexts, type TextPlace } from './object-texts.ts'
+import { namesPassword, spansInSettings } from './setting-patterns.ts'
 
 interface Manifest {
   readonly kind: string
@@ -37,7 +38,7 @@ const keyStore = /\.(?:jks|jceks|p12|pfx|keystore|keytab)$/
 const searchedLengthMax = 4_096
 
 const wordsIn = (text: string): string[] => text.match(/[\w-]+/g) ?? []
-const isPasswordKey = (key: string): boolean => namesCredential(key) || mayNameCredential(key) || /pass|pw$/i.test(key)
+const isPasswordKey = (key: string): boolean => namesPassword(key) || mayNameCredential(key) || /pass|pw$/i.test(key)
 
 /** Learns the passwords of a set of objects first, because one object can use what another one names. */
 export class Redactor {
@@ -130,19 +131,21 @@ export class Redactor {
       if (!this.#commandSpans.has(command.words)) this.#commandSpans.set(command.words, spansInWords(command.words))
       const spans = this.#commandSpans.get(command.words)![command.index] ?? []
       // Of `user:password`, the user stays.
-      return spans
+      return [...spans, ...spansInSettings(text, name)]
         .map(([start, end]): Span => [start + (start === 0 ? (/^[\w.@-]*:(?=.)/.exec(text)?.[0].length ?? 0) : 0), end])
-        .filter((span) => !isVariable(text.slice(...span)))
+        .filter((span) => !isSyntax(text.slice(...span)))
     }
     if (role !== 'secret' && path.includes('httpHeaders[')) return spansInHeader(name, text)
     // A chart's checksum of its Secret would let a reader test guesses.
-    const isWhole = isCredential(name, text) || keyStore.test(name) || /^checksum\/.*secret/.test(name)
+    const isNamed = isCredential(name, text) || (namesPassword(name) && isLiteral(text))
+    const isWhole = isNamed || keyStore.test(name) || /^checksum\/.*secret/.test(name)
     // In stories these stand for a file or a gap, but a variable's value is what the program gets.
     const isPlain = namesCredential(name) && /^(?:@|password$)/i.test(text)
     if (role !== 'secret' && (isWhole || isPlain) && (role === 'text' || !this.#isName(text))) return [[0, text.length]]
-    return spansIn(text).filter(([start, end]) =>
-      sourceFile.test(name) ? isQuoted(text, start) : !isVariable(text.slice(start, end)),
-    )
+    return [
+      ...spansIn(text).filter(([start]) => !sourceFile.test(name) || isQuoted(text, start)),
+      ...spansInSettings(text, name),
+    ].filter((span) => sourceFile.test(name) || !isSyntax(text.slice(...span)))
   }
 
   #replaced(text: string, place: TextPlace): string {
@@ -187,7 +190,8 @@ export class Redactor {
   }
 }
 
-const isVariable = (value: string): boolean => /^\$[a-z_]+$/.test(value)
+/** A shell's variable, or the header of a block in YAML. */
+const isSyntax = (value: string): boolean => /^(?:\$[a-z_]+|[|>][-+]?)$/.test(value)
 
 /** In a program's source, a value outside quotes is an expression. */
 function isQuoted(source: string, at: number): boolean {
