@@ -3,6 +3,7 @@ import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
+import { isAnyPrivate, recordGenerated } from '../cluster-thread/key-provenance.node.ts'
 import { Checkpoints } from './checkpoints/checkpoints.ts'
 import { exampleCalls } from './example-calls.ts'
 import { productFolder } from './host/paths.ts'
@@ -175,6 +176,16 @@ test('a state or checkpoint of a lab that is gone becomes a lab, and stays untru
   for (const id of ids) await back(id)
   expect(['a', 'a-recovered', 'a-recovered-2'].map((lab) => contents(lab)[1])).toEqual([undefined, 'mine', 'saved'])
   expect(store.list().map(({ untrusted }) => untrusted)).toEqual([undefined, true, true])
+})
+
+test('a state that becomes a lab is a copy of the keys of its deleted lab', async () => {
+  recordGenerated(path('a'), 'authority')
+  const state = await checkpoints.restore('first')
+  await back(await store.delete('a'))
+  expect(isAnyPrivate(home, path('a'), ['authority'])).toBe(true)
+  const lab = await store.delete('a')
+  expect([(await back(state)).lab, (await back(lab)).lab]).toEqual(['a-recovered', 'a'])
+  expect(isAnyPrivate(home, path('a'), ['authority'])).toBe(false)
 })
 
 test('a state stays in the list while its lab cannot be reached', async () => {

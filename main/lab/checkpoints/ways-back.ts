@@ -3,6 +3,7 @@ import { existsSync, lstatSync, mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { undoCheckpoint } from '../../../preload/contract/checkpoints.ts'
 import type { BroughtBack } from '../../../preload/contract/trash.ts'
+import { markKeysCopied } from '../../cluster-thread/key-provenance.node.ts'
 import { revisionFloorFile, untrustedFile } from '../../cluster-thread/storage-layout.ts'
 import { labNameProblem, productFolder } from '../host/paths.ts'
 import type { Returning } from '../lifecycle/way-back.ts'
@@ -12,7 +13,7 @@ import { copyTree, flushTree, movePathSync, privateFolders } from '../store/fold
 import { freeName } from '../store/free-name.ts'
 import { writeLabFile, writePrivate } from '../store/lab-file.ts'
 import { LabStore } from '../store/lab-store.ts'
-import { labOf } from '../store/lab-trash.ts'
+import { deletedLabOf, labOf } from '../store/lab-trash.ts'
 import { declineSamples } from '../store/samples.ts'
 import { readState } from './checkpoints.ts'
 import { sendRequest } from './send-request.ts'
@@ -68,6 +69,9 @@ function stateAsNewLab(entry: Returning): Promise<BroughtBack> {
   const { spec, pki, picture } = readState(entry.content, 'the entry')
   return asNewLab(entry, async (folder) => {
     await copyTree(entry.content, folder)
+    // The deleted lab can come back too, and the two then share their keys.
+    const original = deletedLabOf(entry.home, entry.details)
+    if (original) markKeysCopied(original, entry.home)
     writeLabFile(folder, { spec, pki, picture })
     writePrivate(join(folder, revisionFloorFile), String(Number(entry.details.revisionFloor) || 0))
     if (existsSync(join(folder, 'workspace'))) declineSamples(folder, productFolder())

@@ -40,6 +40,14 @@ export function labOf(home: string, { labId }: NonNullable<TrashLabel['details']
   return readdirSync(labs).find((name) => !labNameProblem(name) && textOf(join(labs, name, labIdFile)) === labId)
 }
 
+/** Returns the folder of the lab that an entry came from, if that lab is in Recently deleted. */
+export function deletedLabOf(home: string, { labId }: NonNullable<TrashLabel['details']>): string | undefined {
+  if (typeof labId !== 'string') return undefined
+  const trash = new Trash(home)
+  const labs = trash.list().entries.flatMap(({ id, kind }) => (kind === 'lab' ? (trash.find(id) ?? []) : []))
+  return labs.find((folder) => textOf(join(folder, labIdFile)) === labId)
+}
+
 /** Moves a checkpoint into Recently deleted, and returns the entry's id. */
 export function trashCheckpoint(lab: string, name: string): string {
   const title = `Checkpoint "${name}" of lab "${basename(lab)}"`
