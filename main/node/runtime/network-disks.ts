@@ -102,6 +102,8 @@ export class DiskArray {
         ]),
       ),
     )
+    // The API records the driver's answer next, and a crash must not leave a PersistentVolume without its disk.
+    this.#kept?.markEdited()
   }
 
   *#read<T extends NetworkDisk | DiskSnapshot>(kind: 'disks' | 'snapshots'): Generator<T> {

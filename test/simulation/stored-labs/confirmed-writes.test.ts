@@ -11,6 +11,8 @@ import { withConsoleServices } from '../../../main/cluster/console/console-servi
 import { StoredDisks } from '../../../main/cluster-thread/disk-storage/stored-disks.node.ts'
 import { FileBacking } from '../../../main/kernel/disk.node.ts'
 import { RandomSource } from '../../../main/kernel/random.ts'
+import { diskArray } from '../../../main/node/runtime/network-disks.ts'
+import { apply, sample } from '../support/admin-shell.ts'
 import { bootedLab, createLab, epoch } from '../support/simulated-lab.ts'
 
 let scratch: string
@@ -240,5 +242,22 @@ test('what a completed container wrote survives a kill, since it does not run ag
   await lab.respond()
   const reopened = await lab.kill(false)
   expect(hasVolume(reopened)).toBe(true)
+  await reopened.close()
+})
+
+test('a network disk survives a kill, since its PersistentVolume does', async () => {
+  const lab = await open()
+  const claim = `{ apiVersion: v1, kind: PersistentVolumeClaim, metadata: { name: data },
+  spec: { storageClassName: at-once, accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } } }
+---
+{ apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: { name: at-once }, provisioner: disk.csi.orrery }`
+  await lab.run(`${apply(sample('volume-snapshots.yaml'))}sleep 5\n${apply(sample('csi-disk.yaml'))}${apply(claim)}`)
+  const disksOf = ({ lab }: Awaited<ReturnType<typeof open>>): string[] => [
+    ...diskArray(lab.cluster.kernel).disks.keys(),
+  ]
+  await lab.until(() => disksOf(lab).length > 0)
+  await lab.respond()
+  const reopened = await lab.kill(false)
+  expect(disksOf(reopened)).toEqual(disksOf(lab))
   await reopened.close()
 })
