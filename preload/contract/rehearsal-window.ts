@@ -70,7 +70,7 @@ export interface OpenReplay extends Pick<ReplayFile, 'workload' | 'finding'> {
   readonly scenario: ScenarioName
   readonly seed: number
   readonly moment: ReplayMoment
-  /** Set if it came from a file whose passwords were replaced. */
+  /** Set if it came from a file whose passwords were replaced, or from an older one that holds Secrets. */
   readonly warning?: string
   /** False while the window shows the user's lab or a branch. */
   readonly shown: boolean

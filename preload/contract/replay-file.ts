@@ -42,3 +42,12 @@ export function replacedNote(replaced: readonly Replaced[] = []): string | undef
   const more = replaced.length > names.length ? ` and ${replaced.length - names.length} more` : ''
   return `Passwords were replaced in ${names.join(', ')}${more}. The replay file lists each field under "replaced".`
 }
+
+/** What to tell a user who opens a file. One of format 1 still has its real Secrets. */
+export function passwordsNote({ format, run, replaced }: ReplayFile): string | undefined {
+  if (format !== 1) return replacedNote(replaced)
+  const secrets = [...run.objects, ...(run.from ?? [])].filter(({ kind }) => kind === 'Secret')
+  const count = new Set(secrets.map(({ metadata }) => metadata.name)).size
+  if (count === 0) return undefined
+  return `This older file holds ${count === 1 ? '1 Secret' : `${count} Secrets`}, unencrypted. Take care with whom you share it.`
+}

@@ -1,5 +1,5 @@
 import type { OpenReplay, ReplayState } from '../../../preload/contract/rehearsal-window.ts'
-import { replacedNote, type ReplayFile } from '../../../preload/contract/replay-file.ts'
+import { passwordsNote, type ReplayFile } from '../../../preload/contract/replay-file.ts'
 import type { BranchController } from '../branches/controller.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import type { CurrentLab } from '../lifecycle/current-lab.ts'
@@ -123,7 +123,7 @@ export class ReplayController {
         scenario: file.run.scenario,
         seed: file.run.seed,
         moment: { ...moment, time: lab.origin!.moment.time },
-        warning: replacedNote(file.replaced),
+        warning: passwordsNote(file),
       })
       await this.#current.exclusive(async () => {
         signal.throwIfAborted()

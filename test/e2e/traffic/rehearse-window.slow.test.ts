@@ -52,7 +52,10 @@ async function openFile(path) {
 
 test('a rehearsal in the window leaves the lab as it is, and its replay loses the requests that it reported', async () => {
   const [, deployment, service] = JSON.parse(readFileSync(fixture, 'utf8')).run.objects
-  await api('POST', '/api/v1/namespaces/default/secrets', { metadata: { name: 'token' } })
+  await api('POST', '/api/v1/namespaces/default/secrets', {
+    metadata: { name: 'token' },
+    stringData: { a: 'walnut-heron-27' },
+  })
   await api('POST', '/apis/apps/v1/namespaces/default/deployments', deployment)
   await api('POST', '/api/v1/namespaces/default/services', service)
   await bridge.call('time.pause', null)
