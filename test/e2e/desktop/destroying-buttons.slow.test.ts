@@ -331,8 +331,17 @@ describe.runIf(hasDesktop)(
         hasWork,
       }
       await expectWork(discard, true)
-      await survivesAccidents({ ...discard, reach: reaching('Mark the start again'), title: 'Mark the start again?' })
-      await survivesAccidents(discard)
+      const markAgain = {
+        reach: reaching('Mark the start again'),
+        title: 'Mark the start again?',
+        action: 'Mark it again',
+        hasWork,
+      }
+      await survivesAccidents(markAgain)
+      await undoFromToast(markAgain)
+      await expectWork(markAgain, true)
+      await tryWholly(discard)
+      await closeLabs()
       await confirm(discard)
       await panel().waitFor({ state: 'detached' })
     })
