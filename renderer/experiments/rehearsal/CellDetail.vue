@@ -42,7 +42,7 @@ defineExpose({ open })
         </option>
       </select>
       <template v-if="finding || cell.replay">
-        <button class="button" @click="$event.detail > 1 || saveReplay(choice)">Save replay…</button>
+        <button class="button" @click="saveReplay(choice)">Save replay…</button>
         <button v-if="branches.allowsReplays" class="button primary" @click="open">
           <Play :size="11" fill="currentColor" aria-hidden="true" />Open replay
         </button>
