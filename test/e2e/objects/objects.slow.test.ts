@@ -183,7 +183,7 @@ test('filters by namespaces and labels, and acts on the visible selection only',
   await activate(button('Delete…'))
   await see('kubectl delete configmap b -n kube-public')
   await expectAccessible(page, '[role=alertdialog]')
-  await activate(button('Delete'))
+  await activate(page.getByRole('alertdialog').getByRole('button', { name: 'Delete' }))
   await expect.poll(rowCount, pollOptions).toBe(2)
   expect(await matching('set')).toHaveLength(4)
   await replaceText(field('Label selector'), '')
