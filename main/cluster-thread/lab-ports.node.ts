@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { listenerPortId, type HostPort } from '../../preload/contract/port-forward.ts'
 import type { PublishPort } from '../node-commands/clients/listening.ts'
-import type { HostPorts } from './host-ports.node.ts'
+import type { HostPorts } from './listeners/host-ports.node.ts'
 import { untrustedFile } from './storage-layout.ts'
 import type { ThreadOptions } from './thread.ts'
 

@@ -8,7 +8,7 @@ import type { SlotAccess } from '../kernel/memory-slots.node.ts'
 import type { UnknownImagePolicy } from '../node/runtime/images/remote/lab-registries.ts'
 import type { ReplayPlan, ReplayRefusal } from '../experiments/replay/recording.ts'
 import type { ClusterSpec } from '../cluster/spec/spec.ts'
-import type { HostAccess } from './listeners/host-sockets.node.ts'
+import type { HostAccess } from './host-sockets.node.ts'
 
 export interface RehearsalStart {
   readonly run: RehearsalRun

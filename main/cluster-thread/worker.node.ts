@@ -19,7 +19,7 @@ import {
   recordProvenance,
   storedPortPolicy,
   type HostSockets,
-} from './listeners/host-sockets.node.ts'
+} from './host-sockets.node.ts'
 import { withheldPort, type PublishPort } from '../node-commands/clients/listening.ts'
 import { imageCatalogue } from '../cluster/spec/image-catalogue.ts'
 import { hasExplicitSeed } from '../cluster/spec/seed.ts'
@@ -34,7 +34,7 @@ import { threadDownloads } from './downloads.node.ts'
 import { GatedFrames } from './gated-frames.node.ts'
 import { limitHeapGrowth } from './heap-growth.node.ts'
 import { outsideCalls } from './outside-calls.node.ts'
-import { HostPorts } from './host-ports.node.ts'
+import { HostPorts } from './listeners/host-ports.node.ts'
 import { isUntrusted, listedPublisher, withHostPorts } from './lab-ports.node.ts'
 import { RunRecording } from './recording.node.ts'
 import { reportFaults, reportStartup, sendHeartbeats } from './reports.node.ts'

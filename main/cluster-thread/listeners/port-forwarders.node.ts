@@ -1,7 +1,7 @@
 import type { Cluster } from '../../cluster/cluster.ts'
 import { mappedPorts } from '../../cluster/nodes/kind-nodes.ts'
 import { awaitingClick, type PublishedPort } from '../../node-commands/clients/listening.ts'
-import type { HostPorts } from '../host-ports.node.ts'
+import type { HostPorts } from './host-ports.node.ts'
 import { openPortForwarder } from './port-forwarder.node.ts'
 import { nodePortsOf, nodePortEndpoint } from './node-ports.ts'
 

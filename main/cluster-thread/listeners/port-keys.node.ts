@@ -1,23 +1,19 @@
 import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { createSecureContext } from 'node:tls'
 import { renewKeyPairs } from '../../cluster/startup/renew-certificates.ts'
 import { createPki, type Pki } from '../../control-plane/apiserver/pki/pki.node.ts'
 import { replaceFile } from '../../kernel/replace-file.node.ts'
-import { portKeysFile } from '../storage-layout.ts'
-import type { ThreadOptions } from '../thread.ts'
 
 /** The certificates of a lab's ports and of its kubeconfig. They never enter the simulation, so no copy has them. */
 export type PortKeys = Omit<Pki, 'tokenKey'>
 
 /** Keeps the keys over restarts, so that a kubeconfig stays valid. A new or reset cluster gets new ones. */
-export function loadPortKeys({ folder, pki, spec }: Pick<ThreadOptions, 'folder' | 'pki' | 'spec'>): PortKeys {
-  const path = join(folder, portKeysFile)
+export function loadPortKeys(path: string, cluster: { isNew: boolean; nodeName: string | undefined }): PortKeys {
   const now = Date.now()
-  const stored = pki && readKeys(path)
+  const stored = cluster.isNew ? undefined : readKeys(path)
   const keys = stored
     ? renewKeyPairs(stored, now)
-    : createPki({ now, nodeName: spec.machines[0]?.name, authorityName: 'orrery-lab' })
+    : createPki({ now, nodeName: cluster.nodeName, authorityName: 'orrery-lab' })
   const { ca, server, admin } = keys
   if (keys !== stored) replaceFile(path, `${JSON.stringify({ ca, server, admin }, null, 2)}\n`)
   return keys

@@ -1,4 +1,4 @@
-import type * as original from '../../cluster-thread/listeners/host-sockets.node.ts'
+import type * as original from '../../cluster-thread/host-sockets.node.ts'
 
 export const openHostSockets: typeof original.openHostSockets = () => Promise.resolve(undefined)
 

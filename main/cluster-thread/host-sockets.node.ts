@@ -1,20 +1,20 @@
 /** All of a cluster's real sockets. A host without any replaces this module. */
 import { unwatchFile, watchFile } from 'node:fs'
 import { join } from 'node:path'
-import type { Cluster } from '../../cluster/cluster.ts'
-import { openConsole } from '../../cluster/console/console.node.ts'
-import type { HostPorts } from '../host-ports.node.ts'
-import { isUntrusted } from '../lab-ports.node.ts'
-import { untrustedFile } from '../storage-layout.ts'
-import type { ThreadOptions } from '../thread.ts'
-import { openApiListener } from './api-listener.node.ts'
-import type { EtcdAccess, EtcdEndpoints } from './etcd-listener.node.ts'
-import { openPortForwarders } from './port-forwarders.node.ts'
-import { loadPortKeys } from './port-keys.node.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import { openConsole } from '../cluster/console/console.node.ts'
+import type { HostPorts } from './listeners/host-ports.node.ts'
+import { isUntrusted } from './lab-ports.node.ts'
+import { portKeysFile, untrustedFile } from './storage-layout.ts'
+import type { ThreadOptions } from './thread.ts'
+import { openApiListener } from './listeners/api-listener.node.ts'
+import type { EtcdAccess, EtcdEndpoints } from './listeners/etcd-listener.node.ts'
+import { openPortForwarders } from './listeners/port-forwarders.node.ts'
+import { loadPortKeys } from './listeners/port-keys.node.ts'
 
-export { httpsTransport } from '../../control-plane/apiserver/outbound/https.node.ts'
-export { recordProvenance, storedPortPolicy } from '../port-policy.node.ts'
-export { publishPort } from './port-forwarder.node.ts'
+export { httpsTransport } from '../control-plane/apiserver/outbound/https.node.ts'
+export { recordProvenance, storedPortPolicy } from './port-policy.node.ts'
+export { publishPort } from './listeners/port-forwarder.node.ts'
 
 /** How the host's programs reach the cluster. */
 export interface HostAccess {
@@ -36,7 +36,10 @@ export async function openHostSockets(
   options: ThreadOptions,
   hostPorts: HostPorts,
 ): Promise<HostSockets | undefined> {
-  const pki = loadPortKeys(options)
+  const pki = loadPortKeys(join(options.folder, portKeysFile), {
+    isNew: !options.pki,
+    nodeName: options.spec.machines[0]?.name,
+  })
   // Anyone can compute a replay's keys from its seed, so no other credential could be admitted.
   const api = await openApiListener(cluster, pki, options.port, options.isReplay)
   const console = await openConsole(cluster)
@@ -46,7 +49,7 @@ export async function openHostSockets(
   return {
     access: { port: api.port, kubeconfig: api.kubeconfig, console: { url: console.url, token: console.token } },
     async openEtcd() {
-      const { openEtcdEndpoints } = await import('./etcd-listener.node.ts')
+      const { openEtcdEndpoints } = await import('./listeners/etcd-listener.node.ts')
       etcd = await openEtcdEndpoints(cluster, pki)
       return etcd.access
     },

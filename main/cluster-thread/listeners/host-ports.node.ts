@@ -1,6 +1,6 @@
-import { BridgeError } from '../../preload/contract/bridge.ts'
-import type { HostPort } from '../../preload/contract/port-forward.ts'
-import { awaitingClick, type PublishedPort } from '../node-commands/clients/listening.ts'
+import { BridgeError } from '../../../preload/contract/bridge.ts'
+import type { HostPort } from '../../../preload/contract/port-forward.ts'
+import { awaitingClick, type PublishedPort } from '../../node-commands/clients/listening.ts'
 
 export type WantedPort = Omit<HostPort, 'port' | 'neededClick'>
 
