@@ -188,6 +188,16 @@ test('a state that becomes a lab is a copy of the keys of its deleted lab', asyn
   expect(isAnyPrivate(home, path('a'), ['authority'])).toBe(false)
 })
 
+test('a state with a workspace stays in the list while the workspace is a link', async () => {
+  const id = await checkpoints.restore('first')
+  fs.renameSync(path('a/workspace'), join(home, 'linked'))
+  fs.symlinkSync(join(home, 'linked'), path('a/workspace'), 'junction')
+  await expect(back(id)).rejects.toThrow('link')
+  fs.unlinkSync(path('a/workspace'))
+  await back(id)
+  expect(contents()).toEqual(['mine', 'mine'])
+})
+
 test('a state stays in the list while its lab cannot be reached', async () => {
   const id = await checkpoints.restore('first')
   const release = lockLab(home, 'a')

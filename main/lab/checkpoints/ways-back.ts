@@ -5,6 +5,7 @@ import { undoCheckpoint } from '../../../preload/contract/checkpoints.ts'
 import type { BroughtBack } from '../../../preload/contract/trash.ts'
 import { markKeysCopied } from '../../cluster-thread/key-provenance.node.ts'
 import { revisionFloorFile, untrustedFile } from '../../cluster-thread/storage-layout.ts'
+import { LabUsageError } from '../errors/usage-error.ts'
 import { labNameProblem, productFolder } from '../host/paths.ts'
 import type { Returning } from '../lifecycle/way-back.ts'
 import { defaultSpec } from '../specs/default-spec.ts'
@@ -15,6 +16,7 @@ import { writeLabFile, writePrivate } from '../store/lab-file.ts'
 import { LabStore } from '../store/lab-store.ts'
 import { deletedLabOf, labOf } from '../store/lab-trash.ts'
 import { declineSamples } from '../store/samples.ts'
+import { isLink } from '../store/swap.ts'
 import { readState } from './checkpoints.ts'
 import { sendRequest } from './send-request.ts'
 
@@ -33,6 +35,11 @@ export async function bringBackState(entry: Returning): Promise<BroughtBack> {
   const { home, content, details, current } = entry
   const lab = labOf(home, details)
   if (!lab) return stateAsNewLab(entry)
+  // A restore leaves a linked workspace alone, and the entry would go with the only copy of its files.
+  if (existsSync(join(content, 'workspace')) && isLink(join(home, 'labs', lab, 'workspace')))
+    throw new LabUsageError(
+      `the workspace of lab "${lab}" is now a link, so this entry's files have no place; remove the link first`,
+    )
   const { undo } = await sendRequest(home, lab, { action: 'replace', state: content }, current)
   return { lab, undo, message: `the earlier state of lab "${lab}" is back` }
 }
