@@ -43,6 +43,16 @@ test('fast typing sends the last text, and an echo never undoes it', async () =>
   await vi.waitFor(() => expect(stored.size).toBe(0))
 })
 
+test('a page that closes sends its waiting change, and asks first', async () => {
+  const stored = new Map<string, Draft>()
+  const { setDraft } = await openWindow(stored)
+  for (const text of ['b', 'bc']) setDraft(draftOf('web', ''), { base: 'a', text })
+  expect(dispatchEvent(new Event('beforeunload', { cancelable: true }))).toBe(false)
+  // Both calls arrive before the first one's answer.
+  await Promise.resolve()
+  expect(texts(stored)).toEqual(['bc'])
+})
+
 test('an edit without a connection is marked, and is stored once the lab is back', async () => {
   const stored = new Map<string, Draft>()
   const { setDraft, unstored, lab } = await openWindow(stored)

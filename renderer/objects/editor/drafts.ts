@@ -68,12 +68,12 @@ export function syncDrafts(bridge: Bridge): void {
     lab = state === 'open' ? bridge : undefined
     reloadDrafts()
   })
-  // The desktop app's lab outlasts its window, and Electron would cancel the close without asking.
-  if (!window.orrery)
-    addEventListener(
-      'beforeunload',
-      (event) => [...unsent.keys()].some((key) => drafts.has(key)) && event.preventDefault(),
-    )
+  addEventListener('beforeunload', (event) => {
+    // A change that waits for the lab's answer to the last one would end with the page.
+    for (const [key, source] of unsent) store(source, drafts.get(key)).catch(() => {})
+    // The desktop app's lab outlasts its window, and Electron would cancel the close without asking.
+    if (!window.orrery && [...unsent.keys()].some((key) => drafts.has(key))) event.preventDefault()
+  })
 }
 
 /** Lists the drafts again, since they follow a lab that is renamed, copied or deleted. */

@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser, Locator, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
+import { DraftFiles } from '../../../main/lab/drafts/draft-files.ts'
 import type { Bridge } from '../../../preload/contract/bridge.ts'
 import { runInSequence } from '../../support/sequence.ts'
 import { connectBridge } from '../support/bridge-client.ts'
@@ -303,6 +304,10 @@ test('an edit of a 1 MB object survives a rejection, a reload and a concurrent c
   await press('Control+z')
   await page.keyboard.insertText('  annotations: {note: 🚀 مرحبا}')
   await api(path, 'PATCH', { data: { other: 'kept' } })
+  // Until then the page asks before it reloads, and Playwright agrees.
+  await expect
+    .poll(() => new DraftFiles(lab.home).list().some(({ text }) => text.includes('مرحبا')), pollOptions)
+    .toBe(true)
   await page.reload()
   await page.locator('.xterm').waitFor()
   await inspect('configmaps', 'nnnn', 'YAML')
