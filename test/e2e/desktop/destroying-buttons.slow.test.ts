@@ -1,171 +1,56 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Locator } from 'playwright-core'
-import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import { ExamStore } from '../../../main/lab/lessons/exam/store.ts'
 import { fixturePlan } from '../../../main/lab/lessons/exam/testing/fixtures.ts'
-import { Trash } from '../../../main/lab/store/trash.ts'
-import { until } from '../../support/until.ts'
 import { runInPalette } from '../branches/branch-story.ts'
 import { expectAccessible } from '../support/accessibility.ts'
-import { hasDesktop, launchApp, type DesktopApp } from '../support/desktop-app.ts'
-import { settled } from '../support/settled.ts'
-import { doubleClick, tryAccidents } from './double-clicks.ts'
-
-interface Destroyer {
-  /** Goes to the button, from anywhere. */
-  readonly reach: () => Promise<Locator>
-  readonly title: string | RegExp
-  /** The dialog's button. */
-  readonly action: string
-  /** Whether the work that the action destroys is there. */
-  readonly hasWork: () => Promise<boolean> | boolean
-}
-
-const patient = { timeout: 120_000, interval: 250 }
+import { hasDesktop } from '../support/desktop-app.ts'
+import {
+  app,
+  bringBackNewest,
+  button,
+  closeLabs,
+  confirm,
+  deleted,
+  destroy,
+  expectWork,
+  go,
+  hasObject,
+  home,
+  inLabs,
+  inPalette,
+  labs,
+  launch,
+  patient,
+  question,
+  relaunch,
+  run,
+  succeeds,
+  survivesAccidents,
+  toast,
+  trashed,
+  tryWholly,
+  undoFromToast,
+  useHome,
+  type Destroyer,
+} from './destroyers.ts'
+import { doubleClick } from './double-clicks.ts'
 
 describe.runIf(hasDesktop)(
   'a double click destroys no work, and a confirmed action can be undone',
   { timeout: 600_000 },
   () => {
-    const home = mkdtempSync(join(tmpdir(), 'orrery-destroying-'))
     const inLab = (...parts: string[]): string => join(home, 'labs', ...parts)
-    const trashed = (): number => new Trash(home).list().entries.length
-    let app: DesktopApp
 
-    const button = (name: string | RegExp, scope: Pick<Locator, 'getByRole'> = app.page): Locator =>
-      scope.getByRole('button', { name, exact: true })
-    const question = (): Locator => app.page.getByRole('alertdialog')
-    const labs = (): Locator => app.page.getByRole('dialog', { name: 'Labs' })
-    const deleted = (): Locator => app.page.getByRole('region', { name: 'Recently deleted' })
-    const toast = (text: string | RegExp): Locator => app.page.locator('.toast').filter({ hasText: text })
-
-    async function closeLabs(): Promise<void> {
-      if (await labs().isVisible()) await button('Close', labs()).click()
-    }
-    async function go(route: string): Promise<void> {
-      await closeLabs()
-      await app.page.evaluate((hash) => (location.hash = hash), `#/${route}`)
-    }
-    async function inLabs(name: string, row: Parameters<Locator['getByRole']>[0], rowName: string): Promise<Locator> {
-      if (!(await labs().isVisible())) await app.page.getByTitle('Switch or manage labs').click()
-      return button(name, labs().getByRole(row, { name: rowName, exact: true }))
-    }
-
-    let lineCount = 0
-    /** Runs a line in the shown cluster's terminal, and tells whether it succeeded. */
-    async function succeeds(line: string): Promise<boolean> {
-      // Some views hide the terminal.
-      await go('map')
-      const terminal = app.page.locator('[data-session]:visible').last()
-      const mark = `status${++lineCount}=`
-      await terminal
-        .locator('.xterm-rows')
-        .filter({ hasText: /root@\w+.*[#$]\s*$/ })
-        .waitFor()
-      await terminal.locator('textarea').focus()
-      await app.page.keyboard.press('Shift')
-      await app.page.keyboard.insertText(`clear; ${line}; echo ${mark}$?`)
-      await app.page.keyboard.press('Enter')
-      const status = new RegExp(`${mark}(\\d+)`)
-      const rows = terminal.locator('.xterm-rows').filter({ hasText: status })
-      return status.exec(await rows.innerText())![1] === '0'
-    }
-    const run = (line: string): Promise<void> => until(line, patient.timeout, () => succeeds(line), patient.interval)
-    const hasObject = (name: string) => async (): Promise<boolean> => {
-      await run('kubectl get service kubernetes')
-      return succeeds(`kubectl get ${name}`)
-    }
-    const expectWork = ({ hasWork }: Destroyer, isThere: boolean): Promise<void> =>
-      expect.poll(hasWork, patient).toBe(isThere)
-
-    async function look(name: string): Promise<void> {
-      const folder = process.env.ORRERY_SCREENSHOTS
-      if (!folder) return
-      for (const theme of ['light', 'dark'] as const) {
-        await app.page.emulateMedia({ colorScheme: theme })
-        await settled(app.page)
-        await app.page.screenshot({ path: join(folder, `${name.replace(/\W+/g, '-')}-${theme}.png`) })
-      }
-    }
-
-    async function survivesAccidents(destroyer: Destroyer): Promise<void> {
-      const before = trashed()
-      await tryAccidents(app, await destroyer.reach(), destroyer.title)
-      expect(await destroyer.hasWork()).toBe(true)
-      expect(trashed()).toBe(before)
-    }
-
-    /** Confirms with a double click, whose second click must not reach what lies under the dialog. */
-    async function confirm({ reach, action, title }: Destroyer): Promise<void> {
-      await (await reach()).click()
-      await expectAccessible(app.page, '[role=alertdialog]')
-      await look(String(title))
-      await doubleClick(app, button(action, question()))
-      await question().waitFor({ state: 'detached' })
-    }
-
-    /** Returns the toast's Undo. */
-    async function destroy(destroyer: Destroyer): Promise<Locator> {
-      const before = trashed()
-      await confirm(destroyer)
-      const moved = toast('Moved to Recently deleted')
-      await moved.waitFor()
-      await look('toast')
-      expect(trashed()).toBeGreaterThan(before)
-      return button('Undo', moved)
-    }
-
-    async function relaunch(): Promise<void> {
-      await app.relaunch(['--resume'])
-      await app.page.getByRole('banner').waitFor()
-    }
-
-    async function bringBackNewest(): Promise<void> {
-      await closeLabs()
-      await runInPalette(app.page, 'Recently deleted')
-      const entry = deleted().getByRole('group').first()
-      await entry.getByText(/expires/).waitFor()
-      await look('list')
-      const asks = new Trash(home).list().entries[0]!.kind === 'lab-state'
-      await button('Bring back', entry).click()
-      if (asks) await button('Bring back', question()).click()
-      await button('Dismiss', toast(/(is|are) back/)).click()
-    }
-
-    async function undoFromToast(destroyer: Destroyer): Promise<void> {
-      await (await destroy(destroyer)).click()
-      await button('Dismiss', toast(/(is|are) back/)).click()
-    }
-
-    /** Tries the accidents. Then it confirms and undoes twice: from the toast, and from the list after a restart. */
-    async function tryWholly(destroyer: Destroyer): Promise<void> {
-      await survivesAccidents(destroyer)
-      await undoFromToast(destroyer)
-      await expectWork(destroyer, true)
-      await destroy(destroyer)
-      await expectWork(destroyer, false)
-      await relaunch()
-      await bringBackNewest()
-      await expectWork(destroyer, true)
-    }
-
+    useHome()
     beforeAll(async () => {
       new ExamStore(home).create(fixturePlan([{}]))
-      app = await launchApp(['--lab', 'mine', '--cloud', '--nodes', '2'], { home, screen: '1180x760' })
+      await launch(['--lab', 'mine', '--cloud', '--nodes', '2'])
       await button('Explore freely').click()
       await run('kubectl create configmap work')
     }, 240_000)
-    afterEach(async ({ task }) => {
-      if (task.result?.state !== 'fail') return
-      await look(`failed ${task.name}`)
-      await relaunch()
-    }, 240_000)
-    afterAll(async () => {
-      await app?.stop()
-      rmSync(home, { recursive: true, force: true, maxRetries: 10 })
-    })
 
     test('Power off starts one fault, and a stepper takes every click', async () => {
       await go('map/node/worker-1')
@@ -187,14 +72,7 @@ describe.runIf(hasDesktop)(
 
     test('Reset in Labs, and in the palette', async () => {
       await survivesAccidents({ ...reset, reach: () => inLabs('Reset…', 'listitem', 'mine') })
-      await survivesAccidents({
-        ...reset,
-        async reach() {
-          await button('Command palette').click()
-          await app.page.getByRole('combobox', { name: 'Search' }).fill('Reset the lab')
-          return app.page.getByRole('option', { name: 'Reset the lab' }).first()
-        },
-      })
+      await survivesAccidents({ ...reset, reach: inPalette('Reset the lab') })
     })
 
     test('Remove worker', async () => {
@@ -347,11 +225,6 @@ describe.runIf(hasDesktop)(
     })
 
     test('Discard a branch, and replace one', async () => {
-      const inPalette = (title: string) => async (): Promise<Locator> => {
-        await button('Command palette').click()
-        await app.page.getByRole('combobox', { name: 'Search' }).fill(title)
-        return app.page.getByRole('option', { name: title }).first()
-      }
       await runInPalette(app.page, 'Branch from here')
       await app.page.getByRole('region', { name: 'Branch', exact: true }).waitFor()
       await run('kubectl create configmap branched')
