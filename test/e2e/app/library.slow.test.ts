@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, onTestFinished, test } from 'vitest'
+import { realKubectl } from '../../parity/real-tools.ts'
 import { root, run, type CommandOutcome } from '../support/lab-process.ts'
 
 /** Runs a script that has a started `lab`, and lists what it leaves in the temporary folder. */
@@ -168,4 +169,25 @@ test('assumed() lists a placeholder, which is no problem', async () => {
     [],
     [{ object: { name: 'charts' }, assumptions: expect.arrayContaining([record]) }],
   ])
+})
+
+test.each([
+  [false, 'someone else could know it'],
+  [true, 'system:bootstrap:abcdef'],
+])('with trust: %s, the port answers a typed token with "%s"', async (trust, answer) => {
+  const { stdout } = await withLab(
+    `const { execFile } = await import('node:child_process')
+    const kubectl = (line) => new Promise((resolve) =>
+      execFile(${JSON.stringify(realKubectl())}, ['--kubeconfig', lab.kubeconfig, '--cache-dir', process.env.TMPDIR, ...line.split(' ')],
+        (_, out, err) => resolve(out + err)))
+    await kubectl('-n kube-system create secret generic bootstrap-token-abcdef --type=bootstrap.kubernetes.io/token' +
+      ' --from-literal=token-id=abcdef --from-literal=token-secret=0123456789abcdef' +
+      ' --from-literal=usage-bootstrap-authentication=true')
+    await lab.advance('5s')
+    await kubectl('config set-credentials typed --token=abcdef.0123456789abcdef')
+    console.log(await kubectl('auth whoami --user=typed'))
+    await lab.stop()`,
+    { spec: 'single', trust },
+  )
+  expect(stdout).toContain(answer)
 })
