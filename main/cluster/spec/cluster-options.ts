@@ -36,7 +36,7 @@ export interface ClusterOptions {
   readonly keyPairs: Readonly<
     Record<'ca' | 'server' | 'admin', { readonly certificate: string; readonly key: string }>
   > & { /** The key (PEM) that signs service account tokens. */ readonly tokenKey?: string }
-  /** If absent, the lab's port admits every credential that the API server accepts. */
+  /** If absent, the lab's port admits only its kubeconfig and the tokens that `tokens` signed. */
   readonly portPolicy?: PortPolicy
   readonly images: CatalogueData
   /** Default `fail`. */

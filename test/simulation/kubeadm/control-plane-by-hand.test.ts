@@ -100,7 +100,7 @@ test("the lab's credentials reach a hand-built cluster from outside, and no othe
     { ...adminCertificate, organizations: [] },
   ].flatMap((certificate) => [{ certificate }, { certificate, ...bearer('secret') }])
   for (const request of [{}, bearer('secret'), bearer(token), { certificate: unverified }, ...unusable])
-    expect(await fromHost(lab, '/version', request)).toBe('401 Unauthorized')
+    expect(await fromHost(lab, '/version', request)).toMatch(/^401 Unauthorized/)
   expect((await lab.settle(rangeOfPrefix(lab.cluster, '/registry/serviceaccounts/', 9))).kvs).toHaveLength(1)
 })
 

@@ -36,12 +36,14 @@ test("a binding or a bootstrap token does not open the lab's port", async () => 
   expect(await run(`curl -sk https://localhost:6443${secrets}`)).toContain('SecretList')
   expect(await fromHost(lab, secrets)).toMatch(/^403 .*needs the lab's kubeconfig/)
   expect(await fromHost(lab, secrets, { headers: { 'impersonate-user': 'ada' } })).toMatch(/^403 /)
-  expect(await fromHost(lab, secrets, bearer('abcdef.0123456789abcdef'))).toBe('401 Unauthorized')
+  expect(await fromHost(lab, secrets, bearer('abcdef.0123456789abcdef'))).toMatch(/^401 Unauthorized/)
   expect(await fromHost(lab, secrets, bearer(await run('kubectl create token default')))).toBe('200')
   expect(await fromHost(lab, '/readyz')).toBe('200')
   const certificate = { ...adminCertificate, commonName: '' }
   expect(await fromHost(lab, secrets, { certificate })).toMatch(/^403 /)
-  expect(await fromHost(lab, secrets, { certificate, ...bearer('abcdef.0123456789abcdef') })).toBe('401 Unauthorized')
+  expect(await fromHost(lab, secrets, { certificate, ...bearer('abcdef.0123456789abcdef') })).toMatch(
+    /^401 Unauthorized/,
+  )
 })
 
 test("an API server on a worker does not take over the lab's port", async () => {

@@ -41,7 +41,7 @@ export interface HostAccessParts {
   readonly labTokens: Tokens
   /** --client-ca-file, in PEM. */
   readonly clientAuthority: string
-  /** Without it, the port admits what the API server does. */
+  /** Without it, the port admits only the lab's kubeconfig and the tokens of `labTokens`. */
   readonly policy?: PortPolicy
   readonly isHandBuilt?: boolean
 }
@@ -93,10 +93,10 @@ export class HostAccess {
     fingerprints: () => string[],
     notes: AuthenticationNotes,
   ): Authenticated | Promise<Authenticated> {
-    const { readings, policy } = this.#parts
+    const { readings, labTokens, policy = admitting(labTokens) } = this.#parts
     const check = (found: Authenticated): Authenticated => {
       if ('problem' in found) return found
-      const problem = readings.take("the policy of the lab's port", () => policy?.(fingerprints()) ?? '', '')
+      const problem = readings.take("the policy of the lab's port", () => policy(fingerprints()) ?? '', '')
       if (problem === '') return found
       // kubectl shows a warning even where it replaces the message of a failed request, as in discovery.
       notes.warn(problem)
@@ -129,6 +129,10 @@ export class HostAccess {
       resources.storeOf('', 'configmaps').store.cached('kube-system', 'kubeadm-config'),
     )
   }
+}
+
+function admitting(tokens: Tokens): PortPolicy {
+  return (fingerprints) => (tokens.publicKeys().some((key) => fingerprints.includes(key['kid']!)) ? undefined : refusal)
 }
 
 function namesUser(certificate: PresentedCertificate | undefined): certificate is PresentedCertificate {
