@@ -83,7 +83,7 @@ export class Checkpoints {
     if (name === undoCheckpoint) throw new LabUsageError(`the name "${name}" is reserved for undoing a restore`)
     if (existsSync(target) && !replace) throw new LabUsageError(`checkpoint "${name}" already exists`)
     return this.#staged(async (staging) => {
-      await this.#capture(staging)
+      await this.capture(staging)
       await flushTree(staging)
       this.#signal?.throwIfAborted()
       const undo = existsSync(target) ? trashCheckpoint(this.#lab, name) : undefined
@@ -146,7 +146,7 @@ export class Checkpoints {
     const { writeArchive } = await import('./archive.ts')
     const source = name === undefined ? undefined : this.#existing(name)
     return this.#staged(async (staging) => {
-      await (source ? copyTree(source, staging) : this.#capture(staging))
+      await (source ? copyTree(source, staging) : this.capture(staging))
       writePrivate(join(staging, revisionFloorFile), String(numberIn(this.#lab, revisionFloorFile)))
       // What is in Recently deleted stays on this computer.
       const stored = source ? [] : (await this.list()).filter((each) => existsSync(this.#folder(each.name)))
@@ -184,7 +184,8 @@ export class Checkpoints {
     })
   }
 
-  async #capture(to: string): Promise<void> {
+  /** Copies the cluster and the workspace into an empty folder. */
+  async capture(to: string): Promise<void> {
     await this.#captureCluster(to)
     const workspace = join(this.#lab, 'workspace')
     if (existsSync(workspace) && !isLink(workspace)) await copyTree(workspace, join(to, 'workspace'))

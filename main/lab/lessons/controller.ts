@@ -12,6 +12,7 @@ import type { ReviewPlace } from '../../../preload/contract/exam.ts'
 import type { HostName } from '../../../preload/contract/hosts.ts'
 import type { CurrentLab } from '../lifecycle/current-lab.ts'
 import type { Lab, LabOptions } from '../lifecycle/lab.ts'
+import { checkpointsOf } from '../checkpoints/requests.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import { loadLessonFiles } from '../host/loading.ts'
 import { AttemptLabs } from './attempts/attempt-labs.ts'
@@ -254,8 +255,17 @@ export class LessonController {
     this.#attempt().session.predict(choice)
   }
 
-  startOver(): Promise<void> {
-    return this.#attempt().session.startOver()
+  /** The attempt is first copied to Recently deleted. If that fails, nothing changes. */
+  async startOver(): Promise<void> {
+    const attempt = this.#attempt()
+    const { phase, page, pageIndex } = attempt.session.state
+    await this.#current.exclusive(async (lab) => {
+      if (lab !== attempt.options.lab) throw new LabUsageError('another cluster was opened meanwhile')
+      if (phase === 'ready' && page.startOver)
+        await attempt.keepCopy('started-over', (folder) => checkpointsOf(this.#current).capture(folder))
+    })
+    if (attempt.session.state.pageIndex !== pageIndex) throw new LabUsageError('another page was opened meanwhile')
+    await attempt.session.startOver()
   }
 
   skipTime(seconds: number): Promise<void> {

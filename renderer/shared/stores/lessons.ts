@@ -66,7 +66,9 @@ export const useLesson = defineStore('lesson', () => {
       title: 'Start the step over?',
       action: 'Start over',
       text: 'This sets the step up again, which undoes your work on it.',
-      wayBack: 'To undo it, drag the timeline to before this moment, and choose Go back to here.',
+      wayBack: state.value?.stored
+        ? waysBack.trash
+        : 'To undo it, drag the timeline to before this moment, and choose Go back to here.',
     })
     if (confirmed) await attempt('The step did not start over', confirmed.call('lesson.startOver', null))
   }

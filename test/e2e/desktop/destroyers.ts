@@ -138,13 +138,14 @@ export async function relaunch(): Promise<void> {
   await app.page.getByRole('banner').waitFor()
 }
 
-export async function bringBackNewest(): Promise<void> {
+/** Brings back the newest entry of Recently deleted whose title matches. */
+export async function bringBackNewest(title = /./): Promise<void> {
   await closeLabs()
   await runInPalette(app.page, 'Recently deleted')
-  const entry = deleted().getByRole('group').first()
+  const entry = deleted().getByRole('group').filter({ hasText: title }).first()
   await entry.getByText(/expires/).waitFor()
   await look('list')
-  const asks = new Trash(home).list().entries[0]!.kind === 'lab-state'
+  const asks = new Trash(home).list().entries.find((each) => title.test(each.title))!.kind === 'lab-state'
   await button('Bring back', entry).click()
   if (asks) await button('Bring back', question()).click()
   await button('Dismiss', toast(/(is|are) back/)).click()

@@ -1,4 +1,5 @@
 import type { LessonState } from '../../../../preload/contract/lessons.ts'
+import { inheritProvenance } from '../../../cluster-thread/key-provenance.node.ts'
 import { currentMoment } from '../../branches/branch.ts'
 import type { Lab } from '../../lifecycle/lab.ts'
 import { startLab } from '../../lifecycle/start-lab.ts'
@@ -135,6 +136,18 @@ export class Attempt {
   goTo(pageIndex: number): Promise<void> {
     this.#note = undefined
     return this.session.goTo(pageIndex)
+  }
+
+  /** Copies a stored attempt to Recently deleted. `capture` writes its running lab into an empty folder. */
+  async keepCopy(retirement: Retirement, capture: (folder: string) => Promise<void>): Promise<void> {
+    const { lesson, lab, store } = this.options
+    if (!lab.options.keptIn) return
+    this.session.save()
+    await store.keepCopy(lab.options.keptIn, retirement, async (folder) => {
+      await capture(folder)
+      inheritProvenance(lab.folder, folder)
+      storeLesson(folder, this.#fingerprint, lesson)
+    })
   }
 
   /** This attempt in `lab`, which was replayed from its own up to `point`. */

@@ -10,6 +10,7 @@ import { readTextFile } from '../../host/read-text-file.ts'
 import { bytesIn, movePathSync, privateFolders } from '../../store/folders.ts'
 import { writePrivate } from '../../store/lab-file.ts'
 import { lockHolder, lockLab } from '../../store/lock.ts'
+import type { TrashLabel } from '../../store/trash-entry.ts'
 import { Trash } from '../../store/trash.ts'
 import type { Lesson } from '../format/lesson.ts'
 import { outagesSchema } from '../runner/restore.ts'
@@ -29,6 +30,7 @@ const briefSeconds = 60
 const retirements = {
   restarted: ', before its restart',
   'went-back': ', before you went back',
+  'started-over': ', before the step started over',
   'other-side': ', on the other side of its branch',
   completed: ', completed',
   deleted: '',
@@ -92,6 +94,11 @@ const schema = v.object({
 type DeepReadonly<T> = { readonly [K in keyof T]: DeepReadonly<T[K]> }
 export type AttemptFile = DeepReadonly<Omit<v.InferOutput<typeof schema>, 'version'>>
 export type SavedAttempt = AttemptFile & { readonly folder: string }
+
+const trashLabel = ({ title, label }: AttemptFile, retirement: Retirement): TrashLabel => ({
+  kind: 'lesson',
+  title: `Lesson "${title}" at ${label}${retirements[retirement]}`,
+})
 
 /** Changes when a saved cluster no longer fits the lesson. Texts and checks may change freely. */
 export function fingerprintOf({ spec, assets, intro, steps, finish }: Lesson): string {
@@ -204,19 +211,27 @@ export class SavedAttempts {
   }
 
   /** Moves a stopped attempt to Recently deleted. Undefined if another process was faster. */
-  discard({ folder, title, label }: SavedAttempt, retirement: Retirement = 'deleted'): TrashEntry | undefined {
+  discard({ folder, ...attempt }: SavedAttempt, retirement: Retirement = 'deleted'): TrashEntry | undefined {
     if (this.#isRunning(folder)) return undefined
     const release = lockLab(this.#root, basename(folder))
     try {
       if (!existsSync(folder)) return undefined
       removePathSync(join(folder, recordingFolder))
-      return this.#trash.put(folder, {
-        kind: 'lesson',
-        title: `Lesson "${title}" at ${label}${retirements[retirement]}`,
-      })
+      return this.#trash.put(folder, trashLabel(attempt, retirement))
     } finally {
       release()
     }
+  }
+
+  /** Copies a running attempt to Recently deleted. `writeLab` writes its lab and its lesson into an empty folder. */
+  async keepCopy(running: string, retirement: Retirement, writeLab: (folder: string) => Promise<void>): Promise<void> {
+    const saved = readAttempt(running)
+    if (!saved) return
+    const { folder: _, ...attempt } = saved
+    await this.#trash.build(trashLabel(attempt, retirement), async (folder) => {
+      await writeLab(folder)
+      this.write(folder, attempt)
+    })
   }
 
   /** Moves in an attempt from Recently deleted, as the latest. Returns the entry of the attempt that it replaces. */
