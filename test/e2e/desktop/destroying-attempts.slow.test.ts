@@ -170,7 +170,7 @@ describe.runIf(hasDesktop)('attempts and branches survive a double click, and co
     await run('kubectl create configmap replaced')
     const hasWork = hasObject('configmap replaced')
     const replace = { reach: inPalette('Branch from here'), title: 'Replace the branch?', action: 'Replace', hasWork }
-    await openFromPalette('Switch to the original')
+    await button('Original', branchBar()).click()
     await expectWork(replace, false)
     await destroy(replace)
     await expectWork(replace, false)
