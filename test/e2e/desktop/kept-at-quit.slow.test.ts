@@ -47,6 +47,11 @@ test.runIf(hasDesktop)('closing the window keeps the drafts and the branch', { t
   await app.page.getByRole('listitem').filter({ hasText: 'own-branch' }).getByRole('button', { name: /^Open/ }).click()
   await app.page.getByRole('dialog').waitFor({ state: 'detached' })
   await app.page.getByRole('banner').getByText('own-branch').waitFor()
+  // The terminal takes no keys until it has connected to the opened lab.
+  await app.page
+    .locator('.xterm-rows')
+    .filter({ hasText: /root@\w+\S*# \s*$/ })
+    .waitFor()
   const waitForApi = 'until kubectl get configmaps -o name; do sleep 1; done'
   await typeCommand(app.page, waitForApi, 'configmap/branched')
 })
