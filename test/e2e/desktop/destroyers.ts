@@ -146,7 +146,7 @@ export async function bringBackNewest(title = /./): Promise<void> {
   await entry.getByText(/expires/).waitFor()
   await look('list')
   const asks = new Trash(home).list().entries.find((each) => title.test(each.title))!.kind === 'lab-state'
-  await button('Bring back', entry).click()
+  await button('Bring back', entry).dblclick()
   if (asks) await button('Bring back', question()).click()
   await button('Dismiss', toast(/(is|are) back/)).click()
 }
