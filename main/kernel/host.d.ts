@@ -24,6 +24,7 @@ declare class URLSearchParams implements Iterable<[string, string]> {
 }
 declare class URL {
   constructor(url: string, base?: string)
+  static canParse(url: string): boolean
   readonly href: string
   readonly origin: string
   readonly protocol: string
