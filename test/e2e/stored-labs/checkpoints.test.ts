@@ -69,7 +69,7 @@ describe('checkpoints of a running lab', { timeout: 180_000 }, () => {
     await download.saveAs(file)
     await chooseFile()
     await click('Import')
-    await click('Trust this lab')
+    await page.getByTitle('orrery lab trust my-lab').click()
     await click('Open')
     await expect
       .poll(() => read('my-lab'), { timeout: 60_000, interval: 500 })
