@@ -3,30 +3,20 @@ import vue from '@vitejs/plugin-vue'
 import picomatch from 'picomatch'
 import { defineConfig } from 'vitest/config'
 import { LongestFirst } from './test/runner/longest-first.ts'
-import { readRecord } from './test/runner/passed-record.mjs'
+import { readPlan } from './test/runner/plan.mjs'
 import { mocksModules, testFiles } from './test/runner/test-files.mjs'
-import { tierOf } from './test/runner/tier-of.ts'
 
 const root = import.meta.dirname
-/** Without a tier, every file runs. */
-const tier = process.env.ORRERY_TEST_TIER
 // A simulation allocates so much that a worker with Node's small young generation spends much of its time collecting.
 const execArgv = ['--max-semi-space-size=64']
 const setupFiles = ['test/seed.ts', 'test/runner/cpu-time.ts']
 
-const passed = readRecord(process.env.ORRERY_TEST_PASSED)
-const chosen = process.env.ORRERY_TEST_FILES?.match(/\S+/g)
-const isWanted = (file: string): boolean =>
-  (chosen?.includes(file) ?? (!tier || tierOf(file) === tier)) && !passed.has(file)
-const wanted = tier || passed.size > 0 ? testFiles(root).filter(isWanted) : undefined
+const wanted = readPlan()?.files
 
 function testsIn(folders: string): string[] {
   const pattern = `${folders}/**/*.test.ts`
   return wanted?.filter((file) => picomatch.isMatch(file, pattern)) ?? [pattern]
 }
-
-/** A run of everything plays each lesson anyway. `test/run.mjs` gives it an empty tier. */
-const lessonSample = tier === '' ? ['test/lessons/sampled-lessons.test.ts'] : []
 
 const mocking = (wanted ?? testFiles(root)).filter((file) => !file.startsWith('renderer/') && mocksModules(root, file))
 const escapedRoot = root.replaceAll('\\', '/').replace(/[^\w/]/g, '\\$&')
@@ -85,18 +75,12 @@ export default defineConfig({
         },
       },
       { test: { ...clusterSuite('simulation', '{simulation,conformance}'), isolate: false } },
-      {
-        test: {
-          ...clusterSuite('lessons'),
-          exclude: [...mocking, ...lessonSample],
-          isolate: false,
-        },
-      },
+      { test: { ...clusterSuite('lessons'), isolate: false } },
       { test: { ...clusterSuite('parity'), isolate: false } },
       { test: { ...clusterSuite('e2e'), exclude: [...mocking, 'test/e2e/site/**'] } },
       { test: clusterSuite('site', 'e2e/site') },
     ],
-    ...(tier !== undefined && { sequence: { sequencer: LongestFirst } }),
+    ...(wanted && { sequence: { sequencer: LongestFirst } }),
     maxWorkers: availableParallelism(),
   },
 })

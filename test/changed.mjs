@@ -1,9 +1,10 @@
 #!/usr/bin/env node
 /** Runs the tests nearest to the named files, or else to what differs from the branch `main`. `--list` only names them. */
 import { execFileSync, spawnSync } from 'node:child_process'
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { readSources } from './runner/test-files.mjs'
 import { touchedTests } from './runner/touched-tests.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
@@ -28,8 +29,7 @@ if (changed.length === 0) {
   console.log('Nothing differs from the branch main, so no test ran. Name files or folders to test them.')
   process.exit(0)
 }
-const sources = new Map(filesIn('*.ts', '*.vue', '*.mjs').filter(existsSync).map((file) => [file, readFileSync(file, 'utf8')]))
-const { run, leftOut, untested } = touchedTests(changed, sources)
+const { run, leftOut, untested } = touchedTests(changed, readSources(root))
 
 const matching = (pattern) => [...new Set(changed.flatMap((file) => pattern.exec(file)?.[1] ?? []))]
 const lessons = matching(/^(resources\/lessons\/[^/]+\/[^/]+)\//).filter((folder) => existsSync(`${folder}/index.json`))
@@ -53,6 +53,6 @@ else
   }
 printList('Near the change, but left out because they take long:', leftOut)
 printList('No test was found for:', untested)
-console.log('\nAlso left out: tests further from the change, types, lint and transcripts. A change must still pass .ci/run.')
+console.log('\nAlso left out: tests further from the change, types, lint and transcripts. `npm run test:ci` runs those too.')
 printList('FAILED:', failed)
 process.exit(failed.length > 0 ? 1 : 0)

@@ -1,9 +1,8 @@
 #!/usr/bin/env node
-/** Runs every suite, or the named ones. `--quick`, `--rest` or `--slow` runs one part of the files (see test/tiers.ts),
- *  and `--shard=1/3` divides each suite's files. `--sample` runs the commit's slow files (`--list` names them),
- *  `--main-paths` only the fixed ones, and `--record` times those that are named or have no duration.
- *  Other runs leave out what has passed on the same tree, unless `--fresh` is given.
- *  A suite that cannot run is reported as NOT RUN; in CI that, or a skipped test, is a failure. */
+/** Runs every suite, or the named ones. `--quick` runs a fixed sample, and `--ci` what a change needs (`--list` names its
+ *  slow files and lessons). `--record` times the slow files that are named or have no duration.
+ *  A run of everything leaves out what has passed on the same tree, unless `--fresh` is given, and `--shard=1/3` divides
+ *  each suite's files. A suite that cannot run is reported as NOT RUN; in CI that, or a skipped test, is a failure. */
 import { spawnSync } from 'node:child_process'
 import { appendFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { availableParallelism, tmpdir } from 'node:os'
@@ -11,41 +10,41 @@ import { join, relative } from 'node:path'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { findElectron } from '../main/desktop/find-electron.mjs'
+import { lintBatches, readChange } from './runner/change.mjs'
+import { planForChange } from './runner/ci-plan.mjs'
 import { readDurations } from './runner/durations.mjs'
-import { filesToLint } from './runner/files-to-lint.mjs'
 import { runInLanes } from './runner/lanes.mjs'
 import { openRecord, readRecord, record, treeDigest } from './runner/passed-record.mjs'
+import { publishPlan } from './runner/plan.mjs'
 import { lowerPriority, spawnGroup } from './runner/process-group.mjs'
-import { readHistory } from './runner/recent-files.mjs'
-import { mainPaths, slowFilesOfCommit } from './runner/rotation.mjs'
+import { quickFiles } from './runner/quick-files.mjs'
 import { slowestFiles } from './runner/slowest-files.mjs'
 import { isSlow, testFiles } from './runner/test-files.mjs'
 import { findBrowser } from './support/find-browser.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const node = process.execPath
-const tier = ['quick', 'rest', 'slow', 'sample', 'main-paths', 'record'].find((name) => process.argv.includes(`--${name}`))
-const times = (process.env.ORRERY_TEST_TIMES = join(root, 'test-results', `times-${tier ?? 'all'}.tsv`))
+const mode = ['quick', 'ci', 'record'].find((name) => process.argv.includes(`--${name}`)) ?? 'all'
+const times = (process.env.ORRERY_TEST_TIMES = join(root, 'test-results', `times-${mode}.tsv`))
 const cores = availableParallelism()
 const shard = process.argv.filter((word) => word.startsWith('--shard='))
-const wanted = process.argv.slice(2).filter((word) => ![`--${tier}`, '--fresh', '--list', ...shard].includes(word))
+const wanted = process.argv.slice(2).filter((word) => ![`--${mode}`, '--fresh', ...(mode === 'ci' ? ['--list'] : []), ...shard].includes(word))
+const change = mode === 'ci' ? readChange(root) : undefined
 const durations = readDurations()
-const slowFiles = testFiles(root).filter(isSlow)
-const commitCount = (tier === 'sample' && readHistory(root, ['test'])?.commitCount) || 0
-const ofCommit = slowFilesOfCommit(slowFiles, durations, commitCount)
-const toRecord = slowFiles.filter((file) => (wanted.length > 0 ? wanted.some((part) => file.includes(part)) : !durations.has(file)))
-const sample = { sample: ofCommit.files, 'main-paths': mainPaths, record: toRecord }[tier]
-const fileTier = (process.env.ORRERY_TEST_TIER = sample ? 'slow' : (tier ?? ''))
-process.env.ORRERY_TEST_FILES = sample?.join(' ') ?? ''
-process.env.ORRERY_TEST_RECORD = tier === 'record' ? '1' : ''
-// A file comes round once in a rotation, and then takes its next lessons.
-process.env.ORRERY_TEST_SAMPLE = sample ? String(Math.floor(commitCount / ofCommit.cycle)) : ''
-if (sample?.length === 0) {
+const isToRecord = (file) => isSlow(file) && (wanted.length > 0 ? wanted.some((part) => file.includes(part)) : !durations.has(file))
+const plan = {
+  quick: () => ({ files: quickFiles, summary: 'This was a sample of each layer. Left out: the other test files, lint, types, lessons and comparisons with real tools.\n`npm run test:ci` runs what a change needs.' }),
+  ci: () => planForChange(root, change?.files),
+  record: () => ({ files: testFiles(root).filter(isToRecord), lessons: [] }),
+  all: () => ({ files: testFiles(root) }),
+}[mode]()
+process.env.ORRERY_TEST_RECORD = mode === 'record' ? '1' : ''
+if (plan.files.length === 0) {
   console.error(wanted.length > 0 ? `no slow file matches ${wanted.join(', ')}` : 'every slow file has a duration; name those to record again')
   process.exit(2)
 }
-if (sample && process.argv.includes('--list')) {
-  console.log(sample.join('\n'))
+if (mode === 'ci' && process.argv.includes('--list')) {
+  await new Promise((resolve) => process.stdout.write(`${plan.chosen.toSorted().join('\n')}\n\n${plan.summary}\n`, resolve))
   process.exit(0)
 }
 const reports = mkdtempSync(join(tmpdir(), 'orrery-test-'))
@@ -56,15 +55,15 @@ const vueTypes = (folder) => [node, 'test/runner/check-vue-types.mjs', folder, .
 const tsc = (project) => [node, bin('typescript-7', 'bin/tsc'), '-p', project, ...checkers]
 
 function wantEtcdctl() {
-  if (tier !== 'quick' && spawnSync('etcdctl', ['version']).error) console.log('No etcdctl found (Debian: apt-get install etcd-client): the tests that compare with it are skipped.')
+  if (mode !== 'quick' && spawnSync('etcdctl', ['version']).error) console.log('No etcdctl found (Debian: apt-get install etcd-client): the tests that compare with it are skipped.')
 }
 
 const noBrowser = 'no Chromium, Chrome or Edge found: install one, or set CHROMIUM_PATH'
 
 /** Answers why a suite cannot run here, or undefined. */
 function needChromium() {
-  if (tier !== 'quick' && !findElectron(root)) console.log('No Electron found (run .ci/electron, or set ELECTRON): the desktop tests are skipped.')
-  return tier === 'quick' || findBrowser() ? undefined : noBrowser
+  if (mode !== 'quick' && !findElectron(root)) console.log('No Electron found (run .ci/electron, or set ELECTRON): the desktop tests are skipped.')
+  return mode === 'quick' || findBrowser() ? undefined : noBrowser
 }
 
 function needRealTools() {
@@ -74,21 +73,17 @@ function needRealTools() {
 
 const vitest = (project) => ({ vitest: project })
 const types = [vueTypes('renderer'), tsc('main/tsconfig.json'), tsc('main/tsconfig.pure.json'), tsc('preload/tsconfig.json'), tsc('main/programs/languages/javascript/lib/tsconfig.json')]
-const linted = (tier === 'rest' && filesToLint(root)) || ['.']
-const eslint = [node, '--max-semi-space-size=64', bin('eslint', 'bin/eslint.js'), '--cache', '--cache-location', 'node_modules/.cache/eslint', '--no-warn-ignored', ...linted]
+const eslint = lintBatches(root, change, /\.([cm]?[jt]sx?|vue)$/, '.').map((files) => [node, '--max-semi-space-size=64', bin('eslint', 'bin/eslint.js'), '--cache', '--cache-location', 'node_modules/.cache/eslint', '--no-warn-ignored', ...files])
 const oxlint = [node, bin('oxlint', 'bin/oxlint'), '--type-aware']
-// A file's format depends on no other file, so CI checks the latest changes only.
-const recentSources = tier === 'rest' ? readHistory(root, ['*.ts', '*.vue'])?.changed.filter((file) => existsSync(join(root, file))).slice(0, 600) : undefined
-const formatted = recentSources ?? ['**/*.{ts,vue}']
-const prettier = [node, '--max-semi-space-size=64', bin('prettier', 'bin/prettier.cjs'), '--check', '--cache', ...formatted]
+const prettier = lintBatches(root, change, /\.(ts|vue)$/, '**/*.{ts,vue}').map((files) => [node, '--max-semi-space-size=64', bin('prettier', 'bin/prettier.cjs'), '--check', '--cache', ...files])
 const quickTranscripts = ['basics/deploy-and-expose', 'basics/image-typo', 'basics/mistyped-commands']
 const suites = [
-  { name: 'generate', notIn: ['quick', 'rest', 'slow'], run: [[node, 'main/api/generate/generate.mjs']] },
+  { name: 'generate', notIn: ['quick', 'ci', 'record'], run: [[node, 'main/api/generate/generate.mjs']] },
   { name: 'build', run: [[node, 'main/desktop/start.mjs', '--prepare']] },
   // Longest time limits first: this lane gets little CPU until the other has finished.
-  { name: 'source', lane: 'cpu', notIn: ['quick', 'slow'], run: [...(linted.length > 0 ? [eslint] : []), ...types, oxlint, ...(formatted.length > 0 ? [prettier] : [])] },
+  { name: 'source', lane: 'cpu', notIn: ['quick', 'record'], run: [...eslint, ...types, oxlint, ...prettier] },
   { name: 'lessons', lane: 'cpu', notIn: ['quick'], ...vitest('lessons') },
-  { name: 'transcripts', lane: 'cpu', notIn: ['slow'], run: [[node, 'test/transcripts/run.mjs', ...(tier === 'quick' ? ['--jobs=1', ...quickTranscripts] : [])]] },
+  { name: 'transcripts', lane: 'cpu', notIn: ['record'], run: [[node, 'test/transcripts/run.mjs', ...(mode === 'quick' ? ['--jobs=1', ...quickTranscripts] : [])]] },
   { name: 'simulation', lane: 'cpu', ...vitest('simulation') },
   { name: 'unit', lane: 'cpu', need: wantEtcdctl, ...vitest('unit') },
   { name: 'mocked', lane: 'cpu', notIn: ['quick'], ...vitest('mocked') },
@@ -99,8 +94,8 @@ const suites = [
   { name: 'parity', lane: 'realTime', notIn: ['quick'], need: needRealTools, ...vitest('parity') },
 ]
 
-/** Slow real-time files keep every core busy. At 10, the other lane then gets a tenth of a core, and its tests time out. */
-const cpuLaneNiceness = !tier || fileTier === 'slow' ? 4 : 10
+/** Slow real-time files keep every core busy. At 10, the other lane would get a tenth of a core, and its tests time out. */
+const cpuLaneNiceness = 4
 
 /** How many characters of a command's last output are kept, to say at the end what failed. */
 const keptOutput = 20_000
@@ -149,13 +144,13 @@ function loopbackOnly() {
 
 async function runVitest(suite) {
   const isSite = suite.vitest === 'site'
-  if (isSite && sample && !sample.some((file) => file.startsWith('test/e2e/site/'))) return { passed: 0, failed: 0, skipped: 0, failures: [] }
+  if (isSite && !plan.files.some((file) => file.startsWith('test/e2e/site/'))) return { passed: 0, failed: 0, skipped: 0, failures: [] }
   const built = isSite && (await execute([node, 'test/e2e/site/support/build-site.mjs'], suite, commandLimitMs))
   if (built && built.code !== 0) return { passed: 0, failed: 1, skipped: 0, failures: [`npm run site\n${built.output}`] }
   const report = join(reports, `${suite.vitest}.json`)
   // A real-time test keeps a lab and a browser busy too.
   const workers = suite.lane === 'cpu' ? cores : Math.max(2, cores >> 1)
-  const options = [`--maxWorkers=${workers}`, '--reporter=./test/runner/reporter.ts', '--reporter=./test/runner/time-limits.ts', ...shard, ...(fileTier === 'slow' || remembered.size > 0 ? ['--passWithNoTests'] : [])]
+  const options = [`--maxWorkers=${workers}`, '--reporter=./test/runner/reporter.ts', '--reporter=./test/runner/time-limits.ts', ...shard, ...(plan.lessons || remembered.size > 0 ? ['--passWithNoTests'] : [])]
   const { code, output } = await execute([...(isSite ? loopbackOnly() : []), node, bin('vitest', 'vitest.mjs'), 'run', '--project', suite.vitest, '--reporter=default', '--reporter=json', `--outputFile.json=${report}`, ...options], suite)
   if (!existsSync(report)) return { passed: 0, failed: 1, skipped: 0, failures: [output.slice(-keptOutput)] }
   const result = JSON.parse(readFileSync(report, 'utf8'))
@@ -191,24 +186,26 @@ async function runCommands(suite) {
   return result
 }
 
-const unknown = tier === 'record' ? [] : wanted.filter((name) => !suites.some((suite) => suite.name === name))
+const unknown = mode === 'record' ? [] : wanted.filter((name) => !suites.some((suite) => suite.name === name))
 if (unknown.length > 0) {
   console.error(`no such suite: ${unknown.join(', ')}; there are ${suites.map((suite) => suite.name).join(', ')}`)
   process.exit(2)
 }
 const total = { passed: 0, failed: 0, skipped: 0 }
 const failures = []
-const isNamed = (suite) => wanted.length === 0 || tier === 'record' || wanted.includes(suite.name)
-const chosen = suites.filter((suite) => isNamed(suite) && !suite.notIn?.includes(fileTier))
+const leftToWorkflow = []
+const isNamed = (suite) => wanted.length === 0 || mode === 'record' || wanted.includes(suite.name)
+const chosen = suites.filter((suite) => isNamed(suite) && !suite.notIn?.includes(mode))
 mkdirSync(join(root, 'test-results'), { recursive: true })
 writeFileSync(times, 'seconds\tworker CPU seconds\tresult\tfile\n')
 // A shard's files depend on the whole list, so it cannot leave any out.
-const digest = (!tier || tier === 'slow') && shard.length === 0 ? treeDigest(root) : undefined
-const recordPath = digest && join(root, 'test-results', `passed-${tier ?? 'all'}.tsv`)
+const digest = mode === 'all' && shard.length === 0 ? treeDigest(root) : undefined
+const recordPath = digest && join(root, 'test-results', 'passed-all.tsv')
 if (recordPath && process.argv.includes('--fresh')) rmSync(recordPath, { force: true })
 if (recordPath) openRecord(recordPath, digest)
 process.env.ORRERY_TEST_PASSED = recordPath ?? ''
 const remembered = readRecord(recordPath)
+publishPlan(join(reports, 'plan.json'), { files: plan.files.filter((file) => !remembered.has(file)), lessons: plan.lessons })
 let rememberedCount = 0
 // The exit handlers stop the process groups.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(130))
@@ -218,6 +215,7 @@ const lines = await runInLanes(chosen, async (suite) => {
   const reason = suite.need?.()
   if (reason) {
     total.skipped++
+    leftToWorkflow.push(`the suite ${suite.name}`)
     return `${suite.name.padEnd(12)} NOT RUN: ${reason}`
   }
   console.log(`\n== ${suite.name}`)
@@ -235,12 +233,14 @@ lines.push(`${'total'.padEnd(12)} ${((Date.now() - runStarted) / 1000).toFixed(1
 rmSync(reports, { recursive: true })
 if (fileResults.length > 0) console.log(`\n== slowest files (all are in ${relative(root, times)})\n${slowestFiles(fileResults, root).join('\n')}`)
 if (failures.length > 0) console.log(`\n== what failed\n${failures.join('\n')}`)
+for (const { name, assertionResults } of fileResults) {
+  const skipped = assertionResults.filter(({ status }) => status !== 'passed' && status !== 'failed').length
+  if (skipped > 0) leftToWorkflow.push(`${relative(root, name)}: ${skipped} of ${assertionResults.length} tests`)
+}
+if (leftToWorkflow.length > 0) console.log(`\n== skipped on this computer, and left to the hosted workflow\n${leftToWorkflow.join('\n')}`)
 console.log(`\n${lines.join('\n')}\n`)
-if (tier === 'quick' && !findBrowser()) console.log(`Skipped the window in a browser: ${noBrowser}.`)
-if (tier === 'quick') console.log('This was a sample of each layer. Left out: the other test files, lint, types, lessons and comparisons with real tools.')
-if (tier === 'rest') console.log('Left out: the slow files, and the lessons outside the sample.')
-if (tier === 'sample') console.log(`These were the main paths, and share ${(commitCount % ofCommit.cycle) + 1} of ${ofCommit.cycle} of the other slow files. Each commit takes the next.`)
-if (tier) console.log('`npm run test:all` runs everything.\n')
+if (mode === 'quick' && !findBrowser()) console.log(`Skipped the window in a browser: ${noBrowser}.`)
+if (plan.summary) console.log(`${plan.summary}\n`)
 if (rememberedCount > 0) console.log(`${rememberedCount} of these passed in an earlier run on the same tree; --fresh runs them again.`)
 if (digest && treeDigest(root) !== digest) {
   rmSync(recordPath)

@@ -1,27 +1,18 @@
-export const lessonsFolder = 'resources/lessons'
+import { readPlan } from '../runner/plan.mjs'
+import { readTurn, shareCount } from '../runner/rotation.mjs'
 
-export interface History {
-  readonly commitCount: number
-  /** The recently changed paths, newest first. */
-  readonly changed: readonly string[]
-}
-
-/** `count` lessons: up to two thirds recently changed, and the others by a rotation that moves on with each commit. */
-export function sampleLessons(ids: readonly string[], { commitCount, changed }: History, count: number): string[] {
-  const step = Math.ceil(count / 3)
-  const recent = new Set(changed.flatMap((path) => ids.filter((id) => path.startsWith(`${lessonsFolder}/${id}/`))))
-  const rotation = ids.map((_, index) => ids[(commitCount * step + index) % ids.length]!)
-  return [...new Set([...[...recent].slice(0, count - step), ...rotation])].slice(0, count)
-}
-
-/** Takes each item in turn if its cost fits what is left of the budget. */
-export function withinBudget<T>(items: readonly T[], costOf: (item: T) => number, budget: number): T[] {
-  const taken: T[] = []
-  for (const item of items) {
-    const cost = costOf(item)
-    if (cost > budget) continue
-    budget -= cost
-    taken.push(item)
-  }
-  return taken
+/**
+ * For a slow file that goes through many lessons, or through their steps. In CI it has time for `count`: those of the
+ * chosen lessons, and then others, which differ each time that its share comes round. A full run takes them all.
+ */
+export function sampleLessons(
+  ids: readonly string[],
+  count: number,
+  chosen: readonly string[] | undefined = readPlan()?.lessons,
+  round: number = Math.floor(readTurn() / shareCount),
+): string[] {
+  if (!chosen) return [...ids]
+  const first = chosen.flatMap((lesson) => ids.filter((id) => `${id}/`.startsWith(`${lesson}/`)))
+  const others = ids.map((_, index) => ids[(round * count + index) % ids.length]!)
+  return [...new Set([...first, ...others])].slice(0, count)
 }

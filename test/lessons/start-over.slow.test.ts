@@ -5,9 +5,7 @@ import { LessonRunner } from '../../main/lab/lessons/runner/runner.ts'
 import { sampleLessons } from './sample.ts'
 
 const ids = builtInIds().filter((id) => builtInLesson(id).steps.some(({ reset }) => reset))
-// CI's sample of slow files has time for one.
-const turn = process.env.ORRERY_TEST_SAMPLE
-const lessons = (turn ? sampleLessons(ids, { commitCount: Number(turn), changed: [] }, 1) : ids).map(builtInLesson)
+const lessons = sampleLessons(ids, 1).map(builtInLesson)
 
 test.each(lessons)('$id: each step starts over after a later one, and after its own solution', (lesson) =>
   withHeadlessCluster(lesson.spec, async (run) => {

@@ -7,9 +7,7 @@ import { readsCalls } from '../../main/lab/lessons/tester/tester.ts'
 import { sampleLessons } from './sample.ts'
 
 const byStep = new Map(allSubjects().map((subject) => [`${subject.lessonId}/${subject.file}`, subject]))
-const turn = process.env.ORRERY_TEST_SAMPLE
-const paths = [...byStep.keys()]
-const steps = turn ? sampleLessons(paths, { commitCount: Number(turn), changed: [] }, 6) : paths
+const steps = sampleLessons([...byStep.keys()], 6)
 /** Between two clicks. */
 const readingSeconds = 10
 

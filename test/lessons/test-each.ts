@@ -1,22 +1,15 @@
 import { expect, test } from 'vitest'
 import { builtInIds, builtInLesson, examTaskIds } from '../../main/lab/lessons/format/catalogue.ts'
+import { readPlan } from '../runner/plan.mjs'
+import { lessonPlayers } from '../runner/slow-tests.mjs'
 import { judgesOf } from './judged-lessons.ts'
 import { leftBroken } from './left-broken.ts'
 import { testAnswers, testDisturbed } from './lesson-runs.ts'
-import { sampleLessons } from './sample.ts'
 
-const partCount = 4
-
-/** Every lesson and exam task. CI's sample of slow files has time for only `count`, which change with each commit. */
-function lessonsToTest(count: number): string[] {
-  const all = [...builtInIds(), ...examTaskIds()]
-  const turn = process.env.ORRERY_TEST_SAMPLE
-  return turn ? sampleLessons(all, { commitCount: Number(turn), changed: [] }, count) : all
-}
-
-/** Declares every lesson's tests, in parts that can run side by side. */
+/** Declares the tests of every lesson and exam task, or of those that CI has chosen, in parts that can run side by side. */
 export function testEachLesson(part: number): void {
-  const inPart = lessonsToTest(partCount).filter((_, index) => index % partCount === part - 1)
+  const ids = readPlan()?.lessons ?? [...builtInIds(), ...examTaskIds()]
+  const inPart = ids.filter((_, index) => index % lessonPlayers.length === part - 1)
 
   test.each(inPart)(
     '%s: its checks judge each answer correctly, and its solution’s hints and stories have no fault',

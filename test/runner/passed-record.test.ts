@@ -30,7 +30,7 @@ test('the digest follows contents, new files, deletions and seeds, but not ignor
   const first = treeDigest(folder, {})
   git('add', '.')
   write('ignored', '')
-  expect(treeDigest(folder, { ORRERY_TEST_TIER: 'slow' })).toBe(first)
+  expect(treeDigest(folder, { ORRERY_TEST_PLAN: 'plan.json' })).toBe(first)
   const digests = [first, treeDigest(folder, { SEED: '2' })]
   for (const change of [() => write('a', '2'), () => write('b', ''), () => rmSync(join(folder, 'a'))]) {
     change()

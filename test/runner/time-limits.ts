@@ -17,10 +17,9 @@ export default class TimeLimits implements Reporter {
     this.#timers.set(file, setTimeout(fail, seconds * 1_000).unref())
   }
 
-  /** Each test gets the limit where a slow file's length is not known: it is new, or goes through every lesson. */
+  /** Each test of a slow file gets the limit, since the number of lessons in it differs between runs. */
   onTestCaseResult({ module: { relativeModuleId: file } }: TestCase): void {
-    const isKnown = this.#durations.has(file) && process.env.ORRERY_TEST_SAMPLE
-    if (isSlow(file) && !isKnown) this.#timers.get(file)?.refresh()
+    if (isSlow(file)) this.#timers.get(file)?.refresh()
   }
 
   onTestModuleEnd({ relativeModuleId: file }: TestModule): void {

@@ -31,7 +31,7 @@ const takesLong = (file) => file.endsWith('.slow.test.ts') || /^test\/(e2e|parit
  * @param {ReadonlyMap<string, string>} sources
  * @returns {Map<string, string[]>}
  */
-function importersIn(sources) {
+export function importersIn(sources) {
   const importers = new Map()
   for (const [file, text] of sources)
     for (const [, name] of text.matchAll(/'(\.\.?\/[^'?\n]+)['?]/g)) {

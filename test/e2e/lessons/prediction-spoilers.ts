@@ -47,8 +47,7 @@ export function testPredictionPages(part: number): void {
   const all = builtInIds()
     .filter((id) => builtInLesson(id).steps.some(({ prediction }) => prediction))
     .filter((_, index) => index % partCount === part - 1)
-  const turn = process.env.ORRERY_TEST_SAMPLE
-  const ids = turn ? sampleLessons(all, { commitCount: Number(turn), changed: [] }, 3) : all
+  const ids = sampleLessons(all, 3)
 
   let lab: LabProcess
   let browser: Browser

@@ -16,8 +16,7 @@ import { solveStep } from './solve-step.ts'
 
 // Takes each task lesson on a laptop's screen. CI takes a few. The pictures go to test-results/task-steps.
 const all = builtInIds().filter((id) => id.startsWith('tasks/'))
-const turn = process.env.ORRERY_TEST_SAMPLE
-const ids = turn ? sampleLessons(all, { commitCount: Number(turn), changed: [] }, 3) : all
+const ids = sampleLessons(all, 3)
 const limitMs = 240_000
 
 let lab: LabProcess

@@ -3,6 +3,7 @@ import { builtInLesson } from '../../../main/lab/lessons/format/catalogue.ts'
 import { readPathsFile } from '../../../main/lab/lessons/progress/study-paths.ts'
 import { guideId } from '../../../preload/contract/lessons.ts'
 import { foundationsPath } from '../../../preload/contract/study.ts'
+import { sampleLessons } from '../../lessons/sample.ts'
 import { browserNames, lacks, launchDriver } from './support/browsers.ts'
 import type { Driver } from './support/driver.ts'
 import { takeLesson } from './support/learner.ts'
@@ -12,8 +13,7 @@ import { serveSite, type StaticServer } from './support/static-server.ts'
 const all = readPathsFile()
   .find(({ id }) => id === foundationsPath)!
   .sections.flatMap(({ lessons }) => lessons)
-const { ORRERY_TEST_SAMPLE: turn } = process.env
-const lessonIds = turn ? [all[Number(turn) % all.length]!] : all
+const lessonIds = sampleLessons(all, 1)
 
 for (const name of browserNames)
   describe.skipIf(lacks(name))(name, { timeout: 900_000 }, () => {

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest'
+import { sampleLessons } from '../../lessons/sample.ts'
+import { readPlan } from '../../runner/plan.mjs'
 import { differences } from './compare.ts'
 import type { Subject } from './subjects.ts'
 
@@ -6,12 +8,16 @@ const timeLimitMs = 300_000
 const isShort = ({ name }: Subject): boolean => !name.startsWith('tour/')
 
 /**
- * Declares a test for each subject in one of several parts, which can run side by side. CI's sample of slow files has
- * time for only the first short one.
+ * Declares a test for each subject in one of several parts, which can run side by side. CI has time for only one
+ * short one.
  */
 export function compareEach(all: readonly Subject[], part = 1, partCount = 1): void {
   const inPart = all.filter((_, index) => index % partCount === part - 1)
-  const subjects = process.env.ORRERY_TEST_SAMPLE ? [inPart.find(isShort)!] : inPart
+  const [sampled] = sampleLessons(
+    inPart.filter(isShort).map(({ name }) => name),
+    1,
+  )
+  const subjects = readPlan()?.lessons ? inPart.filter(({ name }) => name === sampled) : inPart
 
   test.for(subjects.map((subject) => [subject.name, subject] as const))(
     '%s',

@@ -1,8 +1,8 @@
-/** Glob patterns for the test files with these names in a folder. */
-const tests = (folder: string, names: string): string[] => names.split(/\s+/).map((name) => `${folder}/${name}.test.ts`)
+/** @type {(folder: string, names: string) => string[]} */
+const tests = (folder, names) => names.split(/\s+/).map((name) => `${folder}/${name}.test.ts`)
 
 /** What `npm test` runs. These must pass on any computer: no host tool, host file or fixed host path. */
-export const quickTests: readonly string[] = [
+export const quickFiles = [
   ...tests('main/kernel', 'disk input-log journal kernel queue scope trace network/network'),
   ...tests('main/api', 'client/informer client/work-queue kinds/apps/apps-kinds kinds/core/pod/pod'),
   ...tests('main/api/machinery', 'json-patch labels quantity strategic-merge-patch server-side-apply/field-manager'),
@@ -23,8 +23,5 @@ export const quickTests: readonly string[] = [
   ...tests('renderer', 'shell/app/app map/canvas/wiring dashboards/charts/series learning/lessons/step-checks'),
   ...tests('renderer', 'objects/list/table-columns shared/bridge/stream'),
   ...tests('test/architecture', 'docs-links generated-docs import-cycles layers renderer-layers'),
-  ...tests('test', 'runner/tiers simulation/network/service e2e/app/built-app e2e/window/window'),
+  ...tests('test', 'runner/quick-files simulation/network/service e2e/app/built-app e2e/window/window'),
 ]
-
-/** How many clusters CI starts for lessons, however many lessons there are. */
-export const lessonClusters = { solutions: 18, otherAnswers: 6 }

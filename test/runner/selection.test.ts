@@ -1,0 +1,68 @@
+import { expect, test } from 'vitest'
+import { shareCount, shareOf } from './rotation.mjs'
+import { selectSlowTests } from './selection.mjs'
+
+const slow = (name) => `test/${name}.slow.test.ts`
+const lesson = 'resources/lessons/tasks/one'
+const seconds = { 'e2e/always': 5, 'a/short': 1, 'a/middle': 2, 'a/long': 30, 'b/only': 4, 'c/other': 8 }
+const project = {
+  tests: new Map([...Object.entries(seconds).map(([name, each]) => [slow(name), each] as const), [lesson, 9]]),
+  table: new Map([
+    ['.', ['e2e/always']],
+    ['main/a', ['a']],
+    ['main/a/deep', ['lesson/tasks/o*']],
+    ['main/b', ['b/only']],
+  ]),
+  sources: new Map([
+    [slow('c/other'), "import '../support/outer.ts'\nimport '../../main/c/direct.ts'"],
+    ['test/support/outer.ts', "import './inner.ts'"],
+    ['test/support/inner.ts', ''],
+    ['main/c/direct.ts', "import './indirect.ts'"],
+    ['main/c/indirect.ts', ''],
+  ]),
+}
+const turns = Array.from({ length: shareCount }, (_, turn) => turn)
+const emptyTurn = turns.find((turn) => ![...project.tests.keys()].map(shareOf).includes(turn))!
+const select = (changed, budget?) => selectSlowTests(changed, emptyTurn, project, budget)
+
+test.each([
+  ['main/b/file.ts', [slow('b/only')]],
+  ['main/bb/file.ts', []],
+  ['main/a/deep/file.ts', [slow('a/short'), slow('a/middle'), lesson, slow('a/long')]],
+  [`${lesson}/verify.sh`, [lesson]],
+  [slow('a/long'), [slow('a/long')]],
+  ['main/c/direct.ts', [slow('c/other')]],
+  ['main/c/indirect.ts', []],
+  ['test/support/inner.ts', [slow('c/other')]],
+  ['test/c/data/expected.txt', [slow('c/other')]],
+])('a change to %s runs its tests, and those of every change', (file, tests) => {
+  expect(select([file])).toEqual({ chosen: [...tests, slow('e2e/always')], leftOut: [] })
+})
+
+test('what does not fit is named, and each row gets the same time', () => {
+  expect(select(['main/a/file.ts', 'main/b/file.ts'], 40)).toEqual({
+    chosen: ['a/short', 'a/middle', 'b/only', 'e2e/always'].map(slow),
+    leftOut: [slow('a/long')],
+  })
+})
+
+test('a changed test goes before shorter ones', () => {
+  expect(select(['main/b/file.ts', slow('a/long')], 35)).toEqual({
+    chosen: ['a/long', 'e2e/always'].map(slow),
+    leftOut: [slow('b/only')],
+  })
+})
+
+test('one rotation runs every test once, however little time there is', () => {
+  const runs = turns.flatMap((turn) => selectSlowTests([], 100 + turn, project, 0).chosen)
+  const isRotated = (path) => path !== slow('e2e/always')
+  expect(runs.filter(isRotated).sort()).toEqual([...project.tests.keys()].filter(isRotated).sort())
+})
+
+test('a new test moves no other to another share', () => {
+  const larger = { ...project, tests: new Map([[slow('a/added'), 500], ...project.tests]) }
+  for (const turn of turns)
+    expect(selectSlowTests([], turn, larger).chosen.filter((path) => path !== slow('a/added'))).toEqual(
+      selectSlowTests([], turn, project).chosen,
+    )
+})
