@@ -1,7 +1,13 @@
+import { existsSync } from 'node:fs'
 import { chromium, type Browser, type LaunchOptions } from 'playwright-core'
 import { findBrowser } from '../../support/find-browser.mjs'
 
-export const chromiumPath: string | undefined = findBrowser()
+const browserPath = findBrowser()
+/** Debian's build of Chromium without tabs and toolbars, which take half of the time to open a page. */
+const shellPath = `${browserPath}-headless-shell`
+
+export const chromiumPath: string | undefined =
+  !process.env.CHROMIUM_PATH && existsSync(shellPath) ? shellPath : browserPath
 export const chromiumFlags: string[] = [
   '--no-sandbox',
   '--disable-gpu',
@@ -10,6 +16,8 @@ export const chromiumFlags: string[] = [
   '--disable-background-networking',
   '--disable-component-update',
   '--disable-sync',
+  // The headless shell would round each letter's width, and so break lines elsewhere than the browser.
+  '--font-render-hinting=none',
 ]
 
 /** Chromium, or Electron if ORRERY_TEST_WINDOW=electron. */
@@ -18,7 +26,7 @@ export async function launchBrowser(options: LaunchOptions = {}): Promise<Browse
     return (await import('./electron-browser.ts')).launchElectronBrowser()
   return chromium.launch({
     ...options,
-    executablePath: chromiumPath!,
+    executablePath: options.headless === false ? browserPath! : chromiumPath!,
     args: chromiumFlags,
   })
 }
