@@ -23,8 +23,11 @@ let shown: LabState
 const inHome = { ORRERY_HOME: home, ORRERY_LAB: '', ORRERY_CONSOLE: '', KUBECONFIG: '' }
 const problems = (args: string[] = [], environment = {}) => orrery(['problems', ...args], { ...inHome, ...environment })
 const listOf = async (...args: string[]) => JSON.parse((await problems(['--json', ...args])).stdout) as ProblemList
+/** The clock is fast only during a script, because --bisect runs the lab's whole past again. */
 async function onNode(script: string): Promise<string> {
+  await bridge.call('time.setSpeed', { speed: 30 })
   const outcome = await orrery(['ssh', 'controlplane', `set -e; ${script}`], { ORRERY_HOME: home, ORRERY_LAB: 'shop' })
+  await bridge.call('time.setSpeed', { speed: 1 })
   expect(outcome, outcome.stderr).toMatchObject({ code: 0 })
   return outcome.stdout
 }
@@ -40,7 +43,7 @@ function kubeconfigWith(name: string, change: (config) => void): string {
 runInSequence()
 
 beforeAll(async () => {
-  lab = await startLab(['--no-open', '--lab', 'shop', '--spec', 'single', '--speed', '30'], { home })
+  lab = await startLab(['--no-open', '--lab', 'shop', '--spec', 'single'], { home })
   bridge = await connectBridge(lab.facts.window!)
   bridge.listen('lab.state', null, (state) => (shown = state))
 })

@@ -10,6 +10,7 @@ import { typeCommand } from '../lessons/typed-commands.ts'
 import { root } from '../support/lab-process.ts'
 import type { ContactSheet } from './contact-sheet.ts'
 import { screenText } from './screen-text.ts'
+import { drawingOf } from './visible-words.ts'
 
 /** The lab time from one action to the next. */
 const beatMs = 30_000
@@ -117,13 +118,15 @@ export class Reader {
   async read(title: string, prepare?: () => Promise<void>): Promise<void> {
     await this.#page.mouse.move(0, 0)
     const newMs = this.#stored.startsWith(screensOf(this.#text).join('')) ? steadyMs.firstNew : steadyMs.new
-    let [section, since] = ['', 0]
+    let [drawing, section, since] = ['', '', 0]
     const hasSettled = async (): Promise<boolean> => {
-      // A look is costly, and would slow the page that it waits for.
       await sleep(steadyMs.known)
       await prepare?.()
       await this.#dismissConsequence()
-      const next = `== ${title}\n${await screenText(this.#page)}\n`
+      // Reading the words is costly, and would slow the page that it waits for.
+      const drawn = await drawingOf(this.#page)
+      const next = drawn === drawing ? section : `== ${title}\n${await screenText(this.#page)}\n`
+      drawing = drawn
       if (next !== section) [section, since] = [next, performance.now()]
       const isKnown = this.#stored.includes(screensOf(this.#text + section).at(-1)!)
       return performance.now() - since >= (isKnown ? steadyMs.known : newMs)

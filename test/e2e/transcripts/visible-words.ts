@@ -18,6 +18,18 @@ export type StandIns = readonly (readonly [pattern: RegExp, standIn: string])[]
 
 export type Words = Record<keyof typeof parts, string[]>
 
+/** The page's markup, places and animations. While they stay the same, so do its visible words. */
+export function drawingOf(page: Page): Promise<string> {
+  return page.evaluate(() => {
+    const boxes = [...document.body.querySelectorAll('*')].map((element) => {
+      const { x, y, width, height } = element.getBoundingClientRect()
+      return [x, y, width, height]
+    })
+    const times = document.getAnimations().map(({ currentTime }) => currentTime)
+    return JSON.stringify([document.body.outerHTML, document.fonts.status, boxes, times])
+  })
+}
+
 /**
  * The text that a reader sees, with a line for each paragraph, control and label. A word that is clipped, scrolled away
  * or covered is left out, and `[…]` marks the gap. Outside the terminal, `standIns` replace what varies before
@@ -62,6 +74,8 @@ export function visibleWords(page: Page, standIns: StandIns, ignored: string): P
         return colour !== 'none' && share > 0.9
       }
       function isSeen(element: Element, x: number, y: number): boolean {
+        // Most words are on top, where this search stops.
+        if (document.elementFromPoint(x, y) === element) return true
         const stack = document.elementsFromPoint(x, y)
         const depth = stack.indexOf(element)
         return depth >= 0 && !stack.slice(0, depth).some((above) => !above.contains(element) && isOpaque(above))

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { runInSequence } from '../../support/sequence.ts'
 import { fitsPanel, panelHeight, panelRoom } from '../../transcripts/support/panel-fit.ts'
 import { skip, typeCommand } from '../branches/branch-story.ts'
-import { connectBridge } from '../support/bridge-client.ts'
+import { connectBridge, firstEvent } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { startLab } from '../support/lab-process.ts'
 import { unmarked } from '../../../main/text/marked-text.ts'
@@ -24,13 +24,6 @@ beforeAll(async () => {
   await skip(bridge, 70_000)
 })
 afterAll(async () => void (await Promise.all([browser?.close(), lab?.stop()])))
-
-async function first(name, argument) {
-  let stop
-  const value = await new Promise((resolve) => (stop = bridge.listen(name, argument, resolve)))
-  stop()
-  return value
-}
 
 /** Without a scroll bar, which narrows only a story that does not fit. */
 const measure = () =>
@@ -54,8 +47,8 @@ async function expectEstimated(subject) {
   onTestFinished(() => bridge.call('time.resume', null))
   await openStory(page, subject)
   await page.locator('svg.storyboard').waitFor()
-  const { id } = (await first('observe.commands', null)).find(({ title }) => title.startsWith(subject))
-  const story = await first('observe.story', { subject: { type: 'command', id }, deltas: false })
+  const { id } = (await firstEvent(bridge, 'observe.commands', null)).find(({ title }) => title.startsWith(subject))
+  const story = await firstEvent(bridge, 'observe.story', { subject: { type: 'command', id }, deltas: false })
   await storyPanel(page)
     .getByText(unmarked(story.chapters.at(-1).sentence))
     .first()

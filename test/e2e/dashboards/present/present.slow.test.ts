@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { componentDeclarations, viewOfComponent, type ComponentName } from '../../../../preload/contract/components.ts'
 import { until } from '../../../support/until.ts'
+import { firstEvent } from '../../support/bridge-client.ts'
 import { settled } from '../../support/settled.ts'
 import { openDashboardWindow, type DashboardWindow } from './dashboard-window.ts'
 import { frameFacts } from './frame-facts.ts'
@@ -23,14 +24,8 @@ afterAll(async () => {
 
 const figure = () => app.page.locator('main figure.picture')
 
-function firstEvent(name, argument) {
-  return new Promise((resolve) => {
-    const stop = app.bridge.listen(name, argument, (event) => (resolve(event), stop()))
-  })
-}
-
 async function lastLine() {
-  const typed = (await firstEvent('observe.commands', null)).filter(({ argv }) => argv)
+  const typed = (await firstEvent(app.bridge, 'observe.commands', null)).filter(({ argv }) => argv)
   return typed.filter(({ lineId }) => lineId === typed[0].lineId)
 }
 
@@ -77,7 +72,7 @@ async function frameFaults(component: ComponentName, line): Promise<string[]> {
 /** Picks some items of each sort from the menu, which takes two clicks. */
 async function unreachedItems(component: ComponentName, line): Promise<string[]> {
   const subject = { type: 'command', id: line[0].id, withLine: true }
-  const { groups } = await firstEvent('observe.work', { component, subject })
+  const { groups } = await firstEvent(app.bridge, 'observe.work', { component, subject })
   const state = await figure().getAttribute('data-state')
   const faults =
     groups.length > 0 === (state === 'work') ? [] : [`${component}: ${groups.length} sorts of work, but ${state}`]
