@@ -5,15 +5,15 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { certificatesOf } from '../../../main/api/machinery/x509/certificate.ts'
 import { preJoinTemplates } from '../../../main/cluster/pre-join/templates.ts'
 import { parseSpec, standardSpec, withCloud } from '../../../main/cluster/spec/spec.ts'
-import { FileBacking } from '../../../main/kernel/disk.node.ts'
 import { runInSequence } from '../../support/sequence.ts'
 import { adminShell } from '../support/admin-shell.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
+import { UnflushedBacking } from '../support/unflushed-backing.ts'
 
 // worker-1 and worker-50 join in full. The others are pre-joined.
 const spec = parseSpec({ machines: [...Array.from({ length: 49 }, () => ({})), { cpu: 8 }, { cpu: 8 }] }, 'large', 1)
 const folder = mkdtempSync(join(tmpdir(), 'orrery-pre-joined-'))
-const backingOf = (name: string) => new FileBacking(join(folder, name))
+const backingOf = (name: string) => new UnflushedBacking(join(folder, name))
 const currentPem = '/var/lib/kubelet/pki/kubelet-client-current.pem'
 let lab: SimulatedLab
 const { ok, eventually } = adminShell(() => lab)

@@ -10,9 +10,9 @@ import { parseSpec } from '../../../main/cluster/spec/spec.ts'
 import { renewKeyPairs, renewNodeCertificates } from '../../../main/cluster/startup/renew-certificates.ts'
 import { startupStatus } from '../../../main/cluster/startup/status.ts'
 import { createPki } from '../../../main/control-plane/apiserver/pki/pki.node.ts'
-import { FileBacking } from '../../../main/kernel/disk.node.ts'
 import { runtimeState } from '../../../main/node/runtime/state.ts'
 import { bootedLab, createLab, epoch, type SimulatedLab } from '../support/simulated-lab.ts'
+import { UnflushedBacking } from '../support/unflushed-backing.ts'
 
 const filesOf = ({ cluster }: SimulatedLab, node: string) => runtimeState(cluster.machines.get(node)!).files
 const apiServer = '/etc/kubernetes/manifests/kube-apiserver.yaml'
@@ -81,7 +81,7 @@ test('after 400 days, nodes stay Ready and credentials are valid', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'orrery-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const pki = createPki({ now: epoch })
-  const options = { workers: 1, backingOf: (machine: string) => new FileBacking(join(folder, machine)) }
+  const options = { workers: 1, backingOf: (machine: string) => new UnflushedBacking(join(folder, machine)) }
   const first = await bootedLab({ ...options, pki })
   first.cluster.resolveSshTarget('')
   await first.cluster.kernel.runFor(15_000)

@@ -2,17 +2,17 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { FileBacking } from '../../../main/kernel/disk.node.ts'
 import { runInSequence } from '../../support/sequence.ts'
 import { etcdShell, logged, manifest } from '../support/etcd-shell.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
+import { UnflushedBacking } from '../support/unflushed-backing.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'orrery-etcd-'))
 let lab: SimulatedLab
 let shell: ReturnType<typeof etcdShell>
 
 async function open(epoch?: number) {
-  lab = await bootedLab({ workers: 1, epoch, backingOf: (name) => new FileBacking(join(folder, name)) })
+  lab = await bootedLab({ workers: 1, epoch, backingOf: (name) => new UnflushedBacking(join(folder, name)) })
   shell = etcdShell(lab)
 }
 

@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { parseSpec } from '../../../main/cluster/spec/spec.ts'
-import { FileBacking } from '../../../main/kernel/disk.node.ts'
 import { runInSequence } from '../../support/sequence.ts'
 import { addonsOf, enableAddon } from '../support/lab-addons.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
 import { runOnMachine } from '../support/test-terminal.ts'
+import { UnflushedBacking } from '../support/unflushed-backing.ts'
 
 const spec = parseSpec({}, 'test', 1)
 let lab: SimulatedLab
@@ -168,8 +168,8 @@ test('reports an unknown flag and a bad archive', async () => {
 
 test('a reopened lab has its built and imported images', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'orrery-images-'))
-  const backingOf = (name: string): FileBacking =>
-    new FileBacking(join(folder, name), { report: expect.fail, quarantine: join(folder, 'damaged') })
+  const backingOf = (name: string): UnflushedBacking =>
+    new UnflushedBacking(join(folder, name), { report: expect.fail, quarantine: join(folder, 'damaged') })
   const session = async (script: string): Promise<string> => {
     const own = await bootedLab({ workers: 0, backingOf })
     const { out } = await runOnMachine(own, script, 'controlplane')

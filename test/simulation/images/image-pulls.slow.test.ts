@@ -8,7 +8,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { replayRun } from '../../../main/experiments/replay/replay.ts'
-import { FileBacking } from '../../../main/kernel/disk.node.ts'
 import { DownloadGate } from '../../../main/lab/downloads/gate.ts'
 import {
   alpineSteps,
@@ -24,6 +23,7 @@ import {
 import { runInSequence } from '../../support/sequence.ts'
 import { adminShell, apply } from '../support/admin-shell.ts'
 import { bootedLab, createLab, type SimulatedLab } from '../support/simulated-lab.ts'
+import { UnflushedBacking } from '../support/unflushed-backing.ts'
 
 let registry: TestRegistry
 let gate: DownloadGate
@@ -393,7 +393,7 @@ test('a stored image runs without its registry, and a damaged blob is downloaded
   // Only the images are kept, so that each run starts with an empty cluster.
   let runs = 0
   const backingOf = (name: string) =>
-    new FileBacking(join(folder, name === 'image_store' ? name : `${name}-${runs}`), problems)
+    new UnflushedBacking(join(folder, name === 'image_store' ? name : `${name}-${runs}`), problems)
   const open = async (options: Options) => {
     runs++
     lab = await bootedLab({ workers: 0, unknownImages: 'ask', backingOf, ...options })

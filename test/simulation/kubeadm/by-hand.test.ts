@@ -3,13 +3,13 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeAll, expect, test } from 'vitest'
 import { emptySpec } from '../../../main/cluster/spec/spec.ts'
-import { FileBacking } from '../../../main/kernel/disk.node.ts'
 import { adminShell, apply } from '../support/admin-shell.ts'
 import { calico } from '../support/calico.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
+import { UnflushedBacking } from '../support/unflushed-backing.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'orrery-by-hand-'))
-const options = { spec: emptySpec('test', 1), backingOf: (name: string) => new FileBacking(join(folder, name)) }
+const options = { spec: emptySpec('test', 1), backingOf: (name: string) => new UnflushedBacking(join(folder, name)) }
 let lab: SimulatedLab
 const { ok, fails, eventually } = adminShell(() => lab)
 

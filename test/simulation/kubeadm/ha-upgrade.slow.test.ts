@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { parseSpec } from '../../../main/cluster/spec/spec.ts'
-import { FileBacking } from '../../../main/kernel/disk.node.ts'
 import { withWorker } from '../../../main/lab/specs/workers.ts'
 import { adminShell } from '../support/admin-shell.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
 import { app, preStop, probe } from '../support/traffic-lab.ts'
+import { UnflushedBacking } from '../support/unflushed-backing.ts'
 
 let lab: SimulatedLab
 const { ok, eventually } = adminShell(() => lab)
@@ -34,7 +34,7 @@ test('an HA lab goes from 1.35 to 1.37 under traffic, across a restart, and lose
     await lab.cluster.stop()
     rmSync(folder, { recursive: true })
   })
-  const options = { freeze: false, backingOf: (name: string) => new FileBacking(join(folder, name)) }
+  const options = { freeze: false, backingOf: (name: string) => new UnflushedBacking(join(folder, name)) }
   const spec = parseSpec({ controlPlanes: 3, nodes: 0, kubernetesVersion: '1.35' }, 'test', 1)
   const upgradeUnderTraffic = async (nodes: [node: string, release: string][]) => {
     const { load } = lab.cluster

@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { bareSpec, parseSpec } from '../../../main/cluster/spec/spec.ts'
-import { FileBacking } from '../../../main/kernel/disk.node.ts'
 import { runInSequence } from '../../support/sequence.ts'
 import { adminShell, apply, sample } from '../support/admin-shell.ts'
 import { calico } from '../support/calico.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
+import { UnflushedBacking } from '../support/unflushed-backing.ts'
 
 let lab: SimulatedLab
 const { ok, fails, eventually } = adminShell(() => lab)
@@ -129,7 +129,7 @@ describe('a highly available cluster', () => {
 describe('one control-plane node', () => {
   const folder = mkdtempSync(join(tmpdir(), 'orrery-bare-'))
   const spec = parseSpec({ bare: true, machines: [{ role: 'control-plane', cpu: 1, memoryGiB: 1 }] }, 'test', 1)
-  const backingOf = (name: string) => new FileBacking(join(folder, name))
+  const backingOf = (name: string) => new UnflushedBacking(join(folder, name))
   const flannelLogs = 'kubectl -n kube-flannel logs ds/kube-flannel-ds'
   beforeAll(async () => void (lab = await bootedLab({ spec, backingOf })))
   afterAll(async () => {

@@ -5,13 +5,13 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { ConsoleSessions } from '../../../main/cluster/console/console-sessions.ts'
 import { commandRunner } from '../../../main/cluster/console/run-command.ts'
 import { historyBytesMax, historyPath } from '../../../main/cluster/lesson-history/history.ts'
-import { FileBacking } from '../../../main/kernel/disk.node.ts'
 import { runtimeState } from '../../../main/node/runtime/state.ts'
 import { runInSequence } from '../../support/sequence.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
+import { UnflushedBacking } from '../support/unflushed-backing.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'orrery-history-'))
-const backingOf = (name: string) => new FileBacking(join(folder, name))
+const backingOf = (name: string) => new UnflushedBacking(join(folder, name))
 let lab: SimulatedLab
 let run: ReturnType<typeof commandRunner>
 

@@ -3,9 +3,9 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { FileBacking } from '../../../main/kernel/disk.node.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
 import { runOnMachine, TestTerminal } from '../support/test-terminal.ts'
+import { UnflushedBacking } from '../support/unflushed-backing.ts'
 
 let lab: SimulatedLab
 let terminal: TestTerminal
@@ -233,7 +233,7 @@ test('history survives a restart of the lab, even right after its first boot', a
   const folder = mkdtempSync(join(tmpdir(), 'orrery-history-'))
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
   const open = (epoch?: number) =>
-    bootedLab({ epoch, workers: 0, backingOf: (machine) => new FileBacking(join(folder, machine)) })
+    bootedLab({ epoch, workers: 0, backingOf: (machine) => new UnflushedBacking(join(folder, machine)) })
   const first = await open()
   await enter('echo first tab', await login(first), first)
   await enter('for n in 1 2\rdo echo n$n; done', await login(first), first)

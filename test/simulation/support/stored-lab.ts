@@ -1,9 +1,9 @@
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { FileBacking } from '../../../main/kernel/disk.node.ts'
 import { checksumOf } from '../../../main/node/runtime/files/archive.ts'
 import { bootedLab, type SimulatedLab } from './simulated-lab.ts'
+import { UnflushedBacking } from './unflushed-backing.ts'
 
 type Options = Parameters<typeof bootedLab>[0]
 
@@ -30,7 +30,10 @@ export class StoredLab {
     const folder = (this.#folder = mkdtempSync(join(tmpdir(), 'orrery-stored-')))
     const report = (message: string) => void this.reports.push(message)
     this.reports.length = 0
-    this.#options = { ...options, backingOf: (name) => Object.assign(new FileBacking(join(folder, name)), { report }) }
+    this.#options = {
+      ...options,
+      backingOf: (name) => Object.assign(new UnflushedBacking(join(folder, name)), { report }),
+    }
     this.lab = await bootedLab(this.#options)
   }
 

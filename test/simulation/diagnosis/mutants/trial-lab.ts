@@ -8,20 +8,13 @@ import { ConsoleSessions } from '../../../../main/cluster/console/console-sessio
 import { commandRunner, type CommandResult, type RunCommand } from '../../../../main/cluster/console/run-command.ts'
 import { createPki } from '../../../../main/control-plane/apiserver/pki/pki.node.ts'
 import { es256Tokens, generateTokenKey } from '../../../../main/control-plane/apiserver/pki/tokens.node.ts'
-import { FileBacking } from '../../../../main/kernel/disk.node.ts'
 import { nodeHost } from '../../../../main/kernel/host.node.ts'
 import { epoch } from '../../support/simulated-lab.ts'
+import { UnflushedBacking } from '../../support/unflushed-backing.ts'
 
 const pki = createPki({ now: epoch })
 const tokenKey = generateTokenKey()
 const roomy = { cpuMillis: 64_000, memoryBytes: 256 * 1024 ** 3 }
-
-/** The lab always stops cleanly, so flushing to the host's disk would only cost time. */
-class UnflushedBacking extends FileBacking {
-  override sync(): Promise<void> {
-    return Promise.resolve()
-  }
-}
 
 /** A lab with room for many applications. Unlike `bootedLab`, it spends no time on a digest of its trace. */
 export class TrialLab {
