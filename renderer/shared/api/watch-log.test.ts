@@ -87,6 +87,31 @@ it('reads ControllerRevisions, and says that the last one was rolled back', () =
   expect(found!.edits.map(({ revision }) => revision)).toEqual(['ControllerRevision db-2'])
 })
 
+it.each([
+  ['before', [3]],
+  ['after', [2, 3]],
+])('tells a rollout once that began in the second of connecting, just %s it', (_, seenTags) => {
+  const spec = (tag: number): object => ({ template: { spec: { containers: [{ name: 'db', image: `db:${tag}` }] } } })
+  const set = (tag: number): ApiObject => object('StatefulSet', 'db', { spec: { replicas: 0, ...spec(tag) } })
+  const revisions = [1, 2, 3].map((tag) =>
+    object(
+      'ControllerRevision',
+      `db-${tag}`,
+      { data: { spec: spec(tag) } },
+      { creationTimestamp: stamp((tag - 3) * 30), ownerReferences: [{ uid: 'db' }] },
+    ),
+  )
+  const log = new WatchLog()
+  for (const tag of seenTags) log.record(set(tag), false, connectedAt + tag * 100)
+  const found = life(log, set(3), revisions)
+  expect(
+    told(found)
+      .join()
+      .match(/db:\d|since replaced/g),
+  ).toEqual(['db:1', 'db:2', 'db:3'])
+  expect(found!.edits).toHaveLength(2)
+})
+
 it('orders the ReplicaSets of one second by their revisions, not by their names', () => {
   const template = (tag: number): object => ({ spec: { containers: [{ name: 'api', image: `api:${tag}` }] } })
   const deployment = object('Deployment', 'api', {

@@ -43,7 +43,7 @@ export function revisionObjects(workload: ApiObject, source: LifeSource): ApiObj
     .sort((a, b) => createdAt(a) - createdAt(b) || numberOf(a) - numberOf(b))
 }
 
-/** Lists the revisions from before `until`, oldest first. No two have the same time. */
+/** Lists the revisions from before `until`, when `workload` was seen, oldest first. No two have the same time. */
 export function revisionsOf(workload: ApiObject, until: number, source: LifeSource): WorkloadRevision[] {
   const revisions: WorkloadRevision[] = []
   for (const object of revisionObjects(workload, source)) {
@@ -54,7 +54,11 @@ export function revisionsOf(workload: ApiObject, until: number, source: LifeSour
       content: contentOf(fieldAt(object, ['data']) ?? object),
     })
   }
-  return revisions.filter(({ time }) => time < until)
+  // A timestamp has whole seconds, so a revision of `until`'s own second is earlier only if the workload had it by then.
+  const last = revisions.findLastIndex(
+    (revision) => revision.time + 1_000 <= until || (revision.time < until && hasTemplateOf(workload, revision)),
+  )
+  return revisions.slice(0, last + 1)
 }
 
 export const hasTemplateOf = (workload: ApiObject, { content }: WorkloadRevision): boolean =>
