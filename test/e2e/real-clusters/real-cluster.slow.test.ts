@@ -6,6 +6,7 @@ import type { Browser } from 'playwright-core'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { parse } from 'yaml'
 import type { Deployment, Pod } from '../../../main/api/generated/types.ts'
+import { loggedPaths } from '../../../renderer/shared/api/watch-log.ts'
 import { startRealControlPlane, type RealControlPlane } from '../../support/real-control-plane.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { isolated, openWindow } from './connect-window.ts'
@@ -246,14 +247,17 @@ test('a rollout gets its picture, with the one before it from Events and revisio
   await rollOut(1)
   await rollOut(2)
 
+  const earlierRequests = audited('operator').length
   const { page, visit, click, check } = await openWindow(browser, ['connect', '--context', 'production'], env)
   await page.setViewportSize({ width: 1366, height: 768 })
   // No view shows the workload while it rolls out.
   await visit('objects/namespaces', 'rollout')
-  await vi.waitFor(
-    () => expect(audited('operator').filter(({ requestURI }) => requestURI.includes('cronjobs?watch'))).not.toEqual([]),
-    soon,
-  )
+  // A watch follows its list, so this window then has the state before the rollout.
+  await vi.waitFor(() => {
+    const requests = audited('operator').slice(earlierRequests)
+    const watched = requests.filter(({ verb }) => verb === 'watch').map(({ requestURI }) => requestURI.split('?')[0])
+    expect(watched).toEqual(expect.arrayContaining([...loggedPaths.values()]))
+  }, soon)
   await rollOut(3)
 
   const inspector = await inspect(page, 'deployments.apps', 'api')
