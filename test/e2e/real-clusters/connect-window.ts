@@ -6,7 +6,7 @@ import axe from 'axe-core'
 import type { Browser } from 'playwright-core'
 import { expect, onTestFinished } from 'vitest'
 import { connectBridge } from '../support/bridge-client.ts'
-import { bundle } from '../support/lab-process.ts'
+import { bundle, sharedCodeCache } from '../support/lab-process.ts'
 
 /** Stops the product from reading the developer's own kubeconfig. */
 export const isolated = (home: string) => ({
@@ -14,6 +14,7 @@ export const isolated = (home: string) => ({
   USERPROFILE: home,
   ORRERY_HOME: home,
   KUBECONFIG: join(home, 'config'),
+  ...sharedCodeCache,
 })
 
 /** Runs `orrery …` and opens its window until the test ends. ORRERY_SCREENSHOTS names a folder for `check`. */

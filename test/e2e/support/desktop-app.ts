@@ -6,7 +6,7 @@ import type { Page } from 'playwright-core'
 import { until } from '../../support/until.ts'
 import { electron, electronCommand, ElectronProcess, withoutRuntimeLines } from './electron-process.ts'
 import type { MainFunction } from './electron-process.ts'
-import { run, type CommandOutcome } from './lab-process.ts'
+import { run, sharedCodeCache, type CommandOutcome } from './lab-process.ts'
 import { XDisplay, type XWindow } from './x-display.ts'
 
 /** For `describe.runIf`: real keys and dialogs need X11. */
@@ -217,7 +217,7 @@ export class DesktopApp {
 
   #environment(): Record<string, string> {
     const { home } = this
-    const folders = { HOME: home, ORRERY_HOME: home, XDG_CONFIG_HOME: join(home, '.config') }
+    const folders = { HOME: home, ORRERY_HOME: home, XDG_CONFIG_HOME: join(home, '.config'), ...sharedCodeCache }
     return { ...folders, KUBECONFIG: join(home, 'config'), ...this.#display?.environment, ...this.#options.env }
   }
 

@@ -2,6 +2,7 @@ import { spawn, type ChildProcess } from 'node:child_process'
 import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
+import { cacheFolder } from '../../../main/loader/code-cache.ts'
 
 /** Searched for, because screenshots and benchmarks bundle this file into other folders. */
 function projectAbove(folder: string): string {
@@ -11,6 +12,9 @@ function projectAbove(folder: string): string {
 
 export const root = join(projectAbove(import.meta.dirname), '/')
 export const bundle = join(root, 'out', 'main', 'orrery.js')
+
+/** For a process with a HOME of its own, which would otherwise compile the whole bundle and save the result. */
+export const sharedCodeCache = { ORRERY_CACHE: cacheFolder(process.env, process.platform) ?? 'off' }
 
 /** The line that `orrery serve` prints when every node is Ready. */
 export interface ReadyLine {
