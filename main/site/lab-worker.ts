@@ -1,5 +1,6 @@
 import type { FromLabWorker, ToLabWorker } from '../../preload/contract/site.ts'
 import { preloadThread } from '../lab/lifecycle/cluster-thread.ts'
+import { sendOnceStored } from './confirmations.ts'
 import { files } from './files/memory-files.ts'
 import { loadResources } from './files/resources.ts'
 import { StoredFolder } from './files/stored-folder.ts'
@@ -23,6 +24,7 @@ export async function start(entryUrl: string): Promise<(message: ToLabWorker) =>
     home.load(),
   ])
   onFirstProgress(() => post({ type: 'has-progress' }))
+  const send = sendOnceStored(home, (text) => post({ type: 'frame', text }))
   let lab: SiteLab
   // The page may end at any moment, so the files that are there go first.
   const save = (): Promise<unknown> => Promise.all([home.save(), lab.keepBranch().then(() => home.save())])
@@ -32,7 +34,7 @@ export async function start(entryUrl: string): Promise<(message: ToLabWorker) =>
     post({ type: 'stopped' })
   }
   return (message) => {
-    if (message.type === 'start') lab = openSiteLab(message, (text) => post({ type: 'frame', text }))
+    if (message.type === 'start') lab = openSiteLab(message, send)
     else if (message.type === 'frame') lab.receive(message.frame)
     else if (message.type === 'link-tried') lab.onLinkTried()
     else if (message.type === 'save') void save()

@@ -1,5 +1,4 @@
-import type { WindowFrame } from '../../preload/contract/frames.ts'
-import { frameText } from '../../preload/contract/json-frames.ts'
+import type { LabFrame, WindowFrame } from '../../preload/contract/frames.ts'
 import { serveWindow } from '../../preload/contract/serve.ts'
 import type { ToLabWorker } from '../../preload/contract/site.ts'
 import { defaultSeed } from '../cluster/spec/seed.ts'
@@ -18,7 +17,7 @@ export interface SiteLab {
 /** Opens the lab for the page's window. */
 export function openSiteLab(
   { launchedAt, hasLink }: Extract<ToLabWorker, { type: 'start' }>,
-  send: (frame: string) => void,
+  send: (frame: LabFrame) => void,
 ): SiteLab {
   const name = lastUsedLab(homeFolder) ?? 'standard'
   const open = openLab(
@@ -37,7 +36,7 @@ export function openSiteLab(
   )
   let onLinkTried = (): void => {}
   open.startWhenShown(hasLink ? new Promise((resolve) => (onLinkTried = resolve)) : undefined)
-  const window = serveWindow(open.services, (frame) => send(frameText(frame)))
+  const window = serveWindow(open.services, send)
   return {
     receive: (frame) => window.receive(frame),
     onLinkTried,

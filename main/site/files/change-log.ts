@@ -2,7 +2,7 @@ import type { FileChange, MemoryFiles } from './memory-files.ts'
 
 interface ChangeLogOptions {
   readonly ignores?: (path: string) => boolean
-  readonly onChange?: () => void
+  readonly onChange?: (path: string) => void
   /** Changed content starts at a multiple of this. */
   readonly blockBytes?: number
 }
@@ -64,6 +64,6 @@ export class ChangeLog {
   #add(path: string, offset: number): void {
     if (this.#options.ignores?.(path)) return
     this.#offsets.set(path, Math.min(offset, this.#offsets.get(path) ?? offset))
-    this.#options.onChange?.()
+    this.#options.onChange?.(path)
   }
 }

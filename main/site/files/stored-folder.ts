@@ -21,6 +21,8 @@ type Block = Exclude<FileChange, { type: 'removed' }>
 
 /** A run's recording ends with its run. */
 const recording = new RegExp(`^(?:(?!/(?:workspace|disks|unzipped-lessons)/).)*/${recordingFolder}(?:/|$)`)
+/** A running cluster changes its disks all the time. */
+const clusterDisks = /\/disks(?:\/|$)/
 
 /**
  * Keeps a folder in IndexedDB. Each save is one transaction, so a closed tab leaves the files as a killed process
@@ -36,10 +38,14 @@ export class StoredFolder {
   #timer: NodeJS.Timeout | undefined
   #problem: string | undefined
   #writerId: unknown
+  #hasUnsavedWork = false
+  /** The latest save that `saveWork` must wait for. */
+  #savingWork: Promise<void> = Promise.resolve()
 
   constructor(files: MemoryFiles, folder: string, report: (problem: string | undefined) => void) {
     this.#report = report
-    const onChange = (): void => {
+    const onChange = (path: string): void => {
+      this.#hasUnsavedWork ||= !clusterDisks.test(path)
       this.#timer ??= setTimeout(() => void this.save(), this.#problem ? retryDelayMs : saveDelayMs)
     }
     this.#log = new ChangeLog(files, { blockBytes, onChange, ignores: (path) => recording.test(path) }).include(folder)
@@ -81,6 +87,18 @@ export class StoredFolder {
         this.#log.putBack(changes)
       }
     }))
+  }
+
+  /**
+   * Resolves once every change so far is stored, or a problem is reported. It does not wait if only clusters' disks
+   * have changed.
+   */
+  saveWork(): Promise<void> {
+    if (this.#hasUnsavedWork && !this.#problem) {
+      this.#hasUnsavedWork = false
+      this.#savingWork = this.save()
+    }
+    return this.#savingWork
   }
 
   async close(): Promise<void> {
