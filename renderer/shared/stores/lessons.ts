@@ -1,5 +1,5 @@
 import { defineStore } from 'pinia'
-import { computed, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import type { ReviewPlace } from '../../../preload/contract/exam.ts'
 import type { LessonSummary } from '../../../preload/contract/lesson-summary.ts'
 import { awaitsPrediction, hidesDiagnosis } from '../../../preload/contract/lessons.ts'
@@ -36,7 +36,12 @@ export const useLesson = defineStore('lesson', () => {
     action.catch((error: unknown) => toasts.failure(failure, error))
   const open = (id: string, path?: string, review?: ReviewPlace) =>
     attempt('The lesson did not open', call('lesson.open', { id, path, review }))
-  const close = () => attempt('The lesson did not close', call('lesson.close', null))
+  const isClosing = ref(false)
+  async function close(): Promise<void> {
+    isClosing.value = true
+    await attempt('The lesson did not close', call('lesson.close', null))
+    isClosing.value = false
+  }
 
   const wayBack = computed(() => (state.value?.stored ? waysBack.trash : waysBack.none))
 
@@ -92,6 +97,8 @@ export const useLesson = defineStore('lesson', () => {
     isPractising: computed(() => Boolean(state.value || cards.round)),
     /** Its cluster is starting or being set up. */
     isStarting: computed(() => state.value?.phase === 'starting'),
+    /** The user has left it, and the window is about to show their own lab. */
+    isClosing,
     presentation: computed(() => presentations[state.value?.presentation ?? 'steps']),
     /** The parts of the map that the open page is about. */
     litParts: computed(() => {

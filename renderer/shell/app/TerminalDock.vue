@@ -70,7 +70,7 @@ function resize(next: number): void {
       :max="1400"
       @update:model-value="settings.terminalWidth = $event"
     />
-    <TerminalPanel v-if="lesson.terminalAllowed" />
+    <TerminalPanel v-if="lesson.terminalAllowed" :inert="lesson.isClosing" />
     <EmptyState v-else-if="place === 'maximised'" title="Setting up the cluster" busy />
   </section>
 </template>

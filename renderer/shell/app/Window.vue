@@ -50,7 +50,7 @@ provideCommands(windowCommands())
 const { hasTerminal, terminalPlace, terminalWidth, isFilled, isGuided, isSnug } = useArrangement(useTemplateRef('room'))
 useTyping(() => {
   if (!isOffered('terminal.open') || lab.port === 'closed') return 'none'
-  if (!lab.state || lesson.state === undefined) return 'unknown'
+  if (!lab.state || lesson.state === undefined || lesson.isClosing) return 'unknown'
   if (!lesson.terminalAllowed) return 'none'
   return settings.terminalOpen ? 'shown' : 'hidden'
 })

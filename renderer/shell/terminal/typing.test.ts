@@ -121,6 +121,19 @@ test.each([
   expect(forward.mock.calls.join('')).toBe(expected)
 })
 
+test('text that waits outlasts a switch of labs', async () => {
+  scope.stop()
+  const state = ref<TerminalPresence>('unknown')
+  const mount = () => (scope = effectScope()).run(() => useTyping(() => state.value))
+  mount()
+  press('a', 'ls')
+  scope.stop()
+  mount()
+  press('main', [...' -l', 'Enter'])
+  state.value = 'shown'
+  await expectTyped('ls -l\r')
+})
+
 test('in a Russian layout, the keys in the same places are shortcuts, and other letters are text', async () => {
   terminal = 'hidden'
   for (const [key, code] of [

@@ -15,6 +15,9 @@ const takesKeys = `${takesText}, form select, [role=menu], [role=dialog], [role=
 const neverFirst = [' ', '?']
 const editingKeys: Readonly<Record<string, string>> = { Enter: '\r', Backspace: '\x7f' }
 
+/** It outlasts the window's stores, so that text typed while a lesson closes reaches the lab that follows. */
+let typedAhead = ''
+
 /**
  * Sends text that is typed or pasted outside any field to the terminal, until the calling scope is disposed. A command is full of
  * single-key shortcuts, so those work only while the user moves through the window by keyboard, or sees no terminal.
@@ -29,7 +32,6 @@ export function useTyping(terminal: () => TerminalPresence): void {
   /** The first key of a two-key shortcut, which is text after all if the second does not fit. */
   let held: { readonly key: string; readonly chord: string; readonly at: number } | undefined
 
-  let typedAhead = ''
   watch(terminal, (state) => {
     if (state === 'unknown') return
     if (typedAhead && state !== 'none') terminals.forward(typedAhead)

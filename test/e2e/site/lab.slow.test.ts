@@ -9,6 +9,19 @@ import { limitMs } from './support/driver.ts'
 import { openWithBridge } from './support/site-bridge.ts'
 import { serveSite } from './support/static-server.ts'
 
+/** Runs in the page. Holds its messages to the lab back, until the function that it returns is called. */
+function holdMessages() {
+  const post = Reflect.get(Worker.prototype, 'postMessage')
+  const held = []
+  Worker.prototype.postMessage = function (...values) {
+    held.push(() => post.apply(this, values))
+  }
+  return () => {
+    Worker.prototype.postMessage = post
+    for (const send of held) send()
+  }
+}
+
 describe.runIf(chromiumPath)('the lab in a page', { timeout: 400_000 }, () => {
   let browser, server, page, bridge, errors
   let commands = 0
@@ -87,13 +100,15 @@ describe.runIf(chromiumPath)('the lab in a page', { timeout: 400_000 }, () => {
     expect(await run(`kubectl exec n -- node -e '${script}'`)).toContain('{ caught: true }')
   })
 
-  test('the free lab outlasts a reload, tries a fix and branches', async () => {
+  test('the free lab gets what is typed while the guide closes, outlasts a reload, tries a fix and branches', async () => {
+    // A busy lab takes a while to switch, and the guide's terminal is still on screen.
+    const release = await page.evaluateHandle(holdMessages)
     await button('Explore freely').click()
+    await page.keyboard.type('echo my-notes > ~/workspace/kept\n')
+    await release.evaluate((sendHeld) => sendHeld())
     await until('the free lab', limitMs, async () => !(await stateOf('lab.state')).ephemeral)
     await phase('lab.state', 'ready')
-    await run(
-      'echo my-notes > ~/workspace/kept; kubectl create deployment web --image=nginx; kubectl expose deployment web --port=80',
-    )
+    await run('kubectl create deployment web --image=nginx; kubectl expose deployment web --port=80')
     await page.reload()
     await page.waitForFunction(() => 'toLab' in globalThis)
     await phase('lab.state', 'ready')
