@@ -66,15 +66,18 @@ describe.runIf(chromiumPath)('the lab in a page', { timeout: 400_000 }, () => {
     page.on('pageerror', ({ stack }) => errors.push(stack))
     page.on('console', (message) => message.type() === 'error' && errors.push(message.text()))
     bridge = await openWithBridge(page, server.url)
-    await phase('lesson.state', 'ready')
+    // A test that opens something else need not wait for the guide's cluster.
+    await until('the guide', limitMs, async () => (await stateOf('lesson.state')) !== null)
   }, 2 * limitMs)
   afterEach(async ({ task }) => {
-    await page.screenshot({ path: `test-results/site/${task.name.replace(/\W+/g, '-')}.png` })
+    if (task.result.state === 'fail' || errors.length > 0)
+      await page.screenshot({ path: `test-results/site/${task.name.replace(/\W+/g, '-')}.png` })
     await page.context().close()
     expect(errors).toEqual([])
   })
 
-  test('a command that never yields is stopped, and the lesson keeps its page, objects and files', async () => {
+  test('a command that never yields is stopped, the lesson keeps its work, and Node runs again', async () => {
+    await phase('lesson.state', 'ready')
     await run('kubectl scale deployment web --replicas=4; echo my-notes > kept')
     await bridge.call('lesson.goTo', { pageIndex: 1 })
     // A click that comes after the cluster has recovered restarts nothing.
@@ -84,6 +87,11 @@ describe.runIf(chromiumPath)('the lab in a page', { timeout: 400_000 }, () => {
     await phase('lesson.state', 'ready')
     expect(await stateOf('lesson.state')).toMatchObject({ pageIndex: 1 })
     expect(await run('cat kept; kubectl get deployment web')).toMatch(/my-notes[^]*web\s+\d\/4/)
+
+    // Node's library loads, and a script can catch its own stack overflow.
+    await run('until kubectl exec n -- true; do sleep 1; done')
+    const script = 'const f = () => [1].map(f); try { f() } catch { console.log({ caught: !!http.createServer() }) }'
+    expect(await run(`kubectl exec n -- node -e '${script}'`)).toContain('{ caught: true }')
   })
 
   test.each([
@@ -94,13 +102,8 @@ describe.runIf(chromiumPath)('the lab in a page', { timeout: 400_000 }, () => {
     expect(await stateOf('lesson.state')).toMatchObject({ id })
   })
 
-  test("Node's library loads, and a script can catch its own stack overflow", async () => {
-    await run('kubectl run n --image=node:22 --command -- sleep 9999; kubectl wait --for=condition=Ready pod/n')
-    const script = 'const f = () => [1].map(f); try { f() } catch { console.log({ caught: !!http.createServer() }) }'
-    expect(await run(`kubectl exec n -- node -e '${script}'`)).toContain('{ caught: true }')
-  })
-
   test('the free lab gets what is typed while the guide closes, outlasts a reload, tries a fix and branches', async () => {
+    await page.locator('.xterm-rows').getByText('root@controlplane').waitFor()
     // A busy lab takes a while to switch, and the guide's terminal is still on screen.
     const release = await page.evaluateHandle(holdMessages)
     await button('Explore freely').click()
@@ -130,6 +133,7 @@ describe.runIf(chromiumPath)('the lab in a page', { timeout: 400_000 }, () => {
 
   test('a restarted lesson comes back, and so does a branch that was open when the page closed', async () => {
     const entries = async () => (await bridge.call('trash.list', null)).entries
+    await phase('lesson.state', 'ready')
     await run('echo in-lesson > kept')
     await bridge.call('lesson.goTo', { pageIndex: 1 })
     await bridge.call('lesson.restart', null)
@@ -170,6 +174,7 @@ describe.runIf(chromiumPath)('the lab in a page', { timeout: 400_000 }, () => {
   })
 
   test('an exam keeps a task’s work across a hang, and is graded', async () => {
+    await phase('lesson.state', 'ready')
     await bridge.call('exam.start', { curriculum: 'ckad', length: 'short', seed: 1 })
     await phase('exam.state', 'ready')
     const { id, tasks } = await stateOf('exam.state')
