@@ -5,6 +5,17 @@ import { basename } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 const require = createRequire(import.meta.url)
+/** @type {typeof import('rolldown/utils') | undefined} */
+let rolldown
+
+/**
+ * In the hooks' thread, Node 22 cannot `require` an ES module.
+ *
+ * @type {import('node:module').InitializeHook}
+ */
+export async function initialize() {
+  rolldown = await import('rolldown/utils')
+}
 
 /**
  * A source names its imports in full, so Node need not search the disk for each of them.
@@ -29,7 +40,7 @@ export function load(url, context, nextLoad) {
 /** @type {(path: string, sourcemap?: boolean) => import('rolldown/utils').TransformResult} */
 export function stripTypes(path, sourcemap = false) {
   const options = { sourcemap, tsconfig: false, typescript: { onlyRemoveTypeImports: true } }
-  const result = require('rolldown/utils').transformSync(path, readFileSync(path, 'utf8'), options)
+  const result = (rolldown ??= require('rolldown/utils')).transformSync(path, readFileSync(path, 'utf8'), options)
   if (result.errors.length > 0) throw new SyntaxError(result.errors.map(({ message }) => message).join('\n'))
   return result
 }
