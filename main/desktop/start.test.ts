@@ -12,7 +12,11 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished } from 'vitest'
+import { has } from '../../test/support/host.ts'
+import { testThatNeeds } from '../../test/support/test-that-needs.ts'
+
+const test = testThatNeeds('posix')
 
 /** A built project whose Electron is the given shell script. */
 function project(electron: string, mode = 0o755): string {
@@ -104,7 +108,7 @@ test('takes the Electron that ELECTRON names, and says if there is none', () => 
   expect(startIn(project('echo own'), [], { ELECTRON: '/none' }).stdout).toContain('(ELECTRON names no file: /none)')
 })
 
-test.runIf(process.platform === 'linux')('turns the GPU off only for the runtime from conda-forge', () => {
+test.runIf(has('linux'))('turns the GPU off only for the runtime from conda-forge', () => {
   const root = project('echo "$*"')
   const downloaded = join(root, 'node_modules/electron/dist')
   // Like that runtime, Electron 45 has this file and no libEGL.so.
@@ -123,19 +127,22 @@ test.runIf(process.platform === 'linux')('turns the GPU off only for the runtime
   expect(disablesGpu({ ELECTRON: join(cached, 'electron') })).toBe(true)
 })
 
-test('npm start runs the app in the clone, and SIGTERM to npm stops the app', async () => {
-  const root = project(`trap 'echo stopped; exit' TERM; pwd; for _ in $(seq 500); do sleep 0.1; done`)
-  const cwd = join(root, 'out')
-  const npm = spawn('npm', ['start', '--silent'], { cwd, env: { PATH: process.env.PATH, DISPLAY: 'unused' } })
-  let output = ''
-  npm.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()))
-  await once(npm.stdout, 'data')
-  npm.kill()
-  await once(npm.stdout, 'end')
-  expect(output).toBe(`${root}\nstopped\n`)
-})
+test.runIf(has('npm', 'seq', 'sleep'))(
+  'npm start runs the app in the clone, and SIGTERM to npm stops the app',
+  async () => {
+    const root = project(`trap 'echo stopped; exit' TERM; pwd; for _ in $(seq 500); do sleep 0.1; done`)
+    const cwd = join(root, 'out')
+    const npm = spawn('npm', ['start', '--silent'], { cwd, env: { PATH: process.env.PATH, DISPLAY: 'unused' } })
+    let output = ''
+    npm.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()))
+    await once(npm.stdout, 'data')
+    npm.kill()
+    await once(npm.stdout, 'end')
+    expect(output).toBe(`${root}\nstopped\n`)
+  },
+)
 
-test.each([
+test.runIf(has('sleep')).each([
   ['the app', []],
   ['the Node shell', ['--headless']],
 ])('on Windows, Ctrl-C kills nothing, and waits for %s to stop', async (_name, flags) => {
@@ -164,10 +171,12 @@ test('--headless needs no Electron', () => {
   expect(start('echo electron', ['--headless']).stdout).toBe('serve --headless\n')
 })
 
-test.each([
-  'FATAL:setuid_sandbox_host.cc(158)] The SUID sandbox helper binary was found, but is not configured correctly.',
-  'FATAL:zygote_host_impl_linux.cc(128)] No usable sandbox!',
-])('names the cause, and a remedy that keeps the sandbox on, after %s', (line) => {
+test
+  .runIf(has('linux'))
+  .each([
+    'FATAL:setuid_sandbox_host.cc(158)] The SUID sandbox helper binary was found, but is not configured correctly.',
+    'FATAL:zygote_host_impl_linux.cc(128)] No usable sandbox!',
+  ])('names the cause, and a remedy that keeps the sandbox on, after %s', (line) => {
   const { status, stdout } = start(`echo '${line}' >&2; kill -KILL $$`)
   expect(status).toBe(0)
   expect(stdout).toMatch(/AppArmor.*Ubuntu 24.04[^]*chown root:root .*chrome-sandbox\n.*chmod 4755 .*chrome-sandbox\n/)

@@ -41,12 +41,13 @@ describe('FileBacking', () => {
   })
 
   it('appends to the new file after a replacement', async () => {
-    const { kernel, disk } = start()
+    const { kernel, disk, backing } = start()
     disk.append('f', bytes('old'))
     await kernel.settle(disk.replace('f', bytes('new')))
     disk.append('f', bytes('er'))
     await kernel.settle(disk.sync('f'))
     expect(readFileSync(join(directory, 'f'), 'utf8')).toBe('newer')
+    await backing.close()
   })
 
   it('keeps exactly the bytes that survived a simulated crash', async () => {
@@ -66,7 +67,7 @@ describe('FileBacking', () => {
   })
 
   it('limits open file descriptors, and still writes to every file', async () => {
-    const { kernel, disk } = start()
+    const { kernel, disk, backing } = start()
     for (let round = 0; round < 2; round++)
       for (let index = 0; index < 100; index++) disk.append(`many/${index}`, bytes(String(round)))
     await kernel.settle(Promise.all([1, 50, 99].map((index) => disk.sync(`many/${index}`))))
@@ -75,6 +76,7 @@ describe('FileBacking', () => {
       '01',
       '01',
     ])
+    await backing.close()
   })
 
   it('rejects paths outside its directory', () => {

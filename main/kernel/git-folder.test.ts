@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
+import { has } from '../../test/support/host.ts'
 import { isGitPath } from './git-folder.ts'
 
 const spellings = [
@@ -16,7 +17,7 @@ test('every spelling of .git is recognized, and no other name', () => {
   expect([...spellings, ...others].filter(isGitPath)).toEqual(spellings)
 })
 
-test.runIf(spawnSync('git', ['--version']).status === 0)('Git refuses the same paths', () => {
+test.runIf(has('git'))('Git refuses the same paths', () => {
   const cwd = mkdtempSync(join(tmpdir(), 'orrery-git-'))
   onTestFinished(() => rmSync(cwd, { recursive: true }))
   const git = (...args: string[]) => spawnSync('git', args, { cwd, input: '', encoding: 'utf8' })

@@ -4,6 +4,7 @@ import * as fs from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeEach, expect, test } from 'vitest'
+import { has } from '../../test/support/host.ts'
 import { openClaimFile } from './claim-file.node.ts'
 import { updateSharedFile } from './shared-file.node.ts'
 
@@ -32,7 +33,7 @@ test('a claim that a live process has abandoned expires', () => {
   expect([read(), fs.readdirSync(folder)]).toEqual(['a', ['file']])
 })
 
-test.skipIf(process.platform === 'win32')('a writer that lost its lock starts again', () => {
+test.runIf(has('posix'))('a writer that lost its lock starts again', () => {
   let runs = 0
   updateSharedFile(path, ({ bytes }) => {
     if (runs++ === 0) {
@@ -50,7 +51,7 @@ test('a change that throws leaves the file, and frees the lock', () => {
   expect([read(), fs.readdirSync(folder)]).toEqual(['a', ['file']])
 })
 
-test.skipIf(process.platform === 'win32')('a link stays a link, also when it dangles or is set aside', () => {
+test.runIf(has('posix'))('a link stays a link, also when it dangles or is set aside', () => {
   fs.symlinkSync('dotfiles/target', path)
   append('a')
   const copies: string[] = []

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { has } from '../../test/support/host.ts'
 import { cacheFolder, CodeCache } from './code-cache.ts'
 import { loadEntry } from './loader.ts'
 
@@ -30,7 +31,7 @@ const entryFile = () => join(cache, readdirSync(cache)[0])
 test('the first launch writes a private cache, and the second leaves it alone', async () => {
   expect(await launch('né')).toBe('né')
   const { ino, mode } = statSync(entryFile())
-  expect([statSync(cache).mode & 0o777, mode & 0o777]).toEqual([0o700, 0o600])
+  if (has('posix')) expect([statSync(cache).mode & 0o777, mode & 0o777]).toEqual([0o700, 0o600])
   expect(await launch('né')).toBe('né')
   expect(statSync(entryFile()).ino).toBe(ino)
 })
@@ -74,7 +75,7 @@ test('a cache that cannot be created does not stop a launch', async () => {
   expect(await launch('a')).toBe('a')
 })
 
-test('a folder that others can write is neither read nor written', () => {
+test.runIf(has('posix'))('a folder that others can write is neither read nor written', () => {
   const store = new CodeCache(cache, '')
   store.write('one', () => Buffer.from('1'))
   expect(store.read('one')).toEqual(Buffer.from('1'))
@@ -101,5 +102,5 @@ test.each([
   ['linux', { HOME: '/h', ORRERY_CACHE: 'off' }, undefined],
   ['linux', {}, undefined],
 ])('the folder on %s with %j', (platform, env, expected) => {
-  expect(cacheFolder(env, platform)).toBe(expected)
+  expect(cacheFolder(env, platform)).toBe(expected && join(expected))
 })

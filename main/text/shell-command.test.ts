@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
+import { has } from '../../test/support/host.ts'
 import { commandText } from './shell-command.ts'
 
 test('a command for a node is quoted once more, readably where that is safe', () => {
@@ -9,7 +10,7 @@ test('a command for a node is quoted once more, readably where that is safe', ()
   for (const word of ['$(id)', '`id`', 'a"b', 'a!b']) expect(onNode(word)).not.toMatch(/^ssh a "/)
 })
 
-test.skipIf(process.platform === 'win32')('each word reaches the node as it is', () => {
+test.runIf(has('posix', 'bash'))('each word reaches the node as it is', () => {
   const words = ['a b', '1s|.*|x\\&\\|\\ny|', '$HOME', '"', "'", '\\', 'a\\\\n', '`echo`', 'a\nb', '*', '']
   const lines = words.map((word) => commandText({ node: 'a', words: ['printf', '[%s]', word] }))
   const script = `ssh() { shift; bash -c "$*"; }\n${lines.join('\n')}`

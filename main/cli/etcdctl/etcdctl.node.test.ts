@@ -1,18 +1,10 @@
-import { execFile, execFileSync } from 'node:child_process'
+import { execFile } from 'node:child_process'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { has } from '../../../test/support/host.ts'
 import { liveEtcd, type LiveEtcd } from '../../control-plane/etcd/testing/live-etcd.ts'
 import type { Streams } from '../streams.ts'
 import { grpcConnection } from './grpc-connection.node.ts'
 import { runEtcdctl } from './run.ts'
-
-const found = ((): boolean => {
-  try {
-    execFileSync('etcdctl', ['version'], { stdio: 'ignore' })
-    return true
-  } catch {
-    return false
-  }
-})()
 
 let etcd: LiveEtcd
 beforeAll(async () => {
@@ -120,7 +112,7 @@ describe('etcdctl', () => {
     expect(await ours(['comp', '1'])).toMatchObject({ stderr: 'Error: unknown command "comp" for "etcdctl"\n' })
   })
 
-  it.skipIf(!found).each(['compact', 'mem l', 'end stat', 'lease k', 'snap sa', 'de', 'm', 'del', 'mo'])(
+  it.runIf(has('etcdctl')).each(['compact', 'mem l', 'end stat', 'lease k', 'snap sa', 'de', 'm', 'del', 'mo'])(
     'selects the same command for "%s" as the installed etcdctl',
     async (line) => {
       const argv = [...line.split(' '), '--help']
@@ -164,7 +156,7 @@ describe('etcdctl', () => {
   })
 })
 
-describe.skipIf(!found)('etcdctl compared with the real binary', () => {
+describe.runIf(has('etcdctl'))('etcdctl compared with the real binary', () => {
   it.each<[string, readonly string[][], string?]>([
     [
       'put and get',

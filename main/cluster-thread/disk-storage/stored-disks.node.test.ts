@@ -3,6 +3,7 @@ import { truncateSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { has } from '../../../test/support/host.ts'
 import { FileBacking } from '../../kernel/disk.node.ts'
 import { appliedFolder } from './applied-position.node.ts'
 import { encodeRecord } from './redo-records.node.ts'
@@ -48,7 +49,8 @@ async function runAndKill(number: number, ...texts: string[]): Promise<number[]>
   return lengths
 }
 
-describe('a log that lost its end', () => {
+// `runAndKill` leaves its files open, and Windows does not replace an open file.
+describe.runIf(has('posix'))('a log that lost its end', () => {
   test.each([0, 5])('is reported and reverts no file, when cut %i bytes after a record', async (extra) => {
     const [first] = await runAndKill(1, 'one', 'two')
     truncateSync(segment(1), first! + extra)

@@ -1,10 +1,11 @@
-import { execFileSync, spawnSync } from 'node:child_process'
+import { execFileSync } from 'node:child_process'
 import fs from 'node:fs'
 import { devNull, tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import { beforeEach, expect, test } from 'vitest'
 import { archiveLimits } from '../../../preload/contract/checkpoints.ts'
+import { has } from '../../../test/support/host.ts'
 import { isAnyPrivate, recordGenerated } from '../../cluster-thread/key-provenance.node.ts'
 import { portKeysFile } from '../../cluster-thread/storage-layout.ts'
 import { writeTar } from '../../kernel/tar/writer.ts'
@@ -36,7 +37,6 @@ const env = { PATH: process.env.PATH, GIT_CONFIG_GLOBAL: devNull, GIT_CONFIG_NOS
 const identity = ['-c', 'user.name=test', '-c', 'user.email=test@example.com']
 const git = (folder: string, ...args: string[]) =>
   execFileSync('git', [...identity, ...args], { cwd: path(folder), env, encoding: 'utf8', stdio: 'pipe' })
-const hasGit = spawnSync('git', ['--version']).status === 0
 
 beforeEach(async () => {
   home = fs.mkdtempSync(join(tmpdir(), 'orrery-archive-'))
@@ -104,7 +104,7 @@ test('an imported checkpoint passes the checks of an imported lab', async () => 
   await expect(new Checkpoints(path('b')).restore('y')).rejects.toThrow('cannot read')
 })
 
-test.runIf(hasGit).each(['sha1', 'sha256'])('Git reads the %s history of an imported workspace', async (format) => {
+test.runIf(has('git')).each(['sha1', 'sha256'])('Git reads the %s history of an imported workspace', async (format) => {
   git('a/workspace', 'init', `--object-format=${format}`)
   git('a/workspace', 'add', '.')
   git('a/workspace', 'commit', '-m', 'packed')
@@ -128,7 +128,7 @@ test.runIf(hasGit).each(['sha1', 'sha256'])('Git reads the %s history of an impo
   }
 })
 
-test.runIf(hasGit).each(['workspace/.git', 'workspace', 'workspace/app/bare', 'checkpoints/x/workspace/.git'])(
+test.runIf(has('git')).each(['workspace/.git', 'workspace', 'workspace/app/bare', 'checkpoints/x/workspace/.git'])(
   'Git finds no imported setting in %s',
   async (repository) => {
     await importFiles({

@@ -6,6 +6,7 @@ import { connect, type AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
+import { has } from '../../../test/support/host.ts'
 import { createPki } from '../../control-plane/apiserver/pki/pki.node.ts'
 import { useSystemProxy } from '../host/system-proxy.ts'
 import { DownloadGate } from './gate.ts'
@@ -58,7 +59,8 @@ test('binary bodies arrive whole, or not at all', async () => {
   expect(await download(mirror, {}, '/truncated')).toMatch(/^truncated: /)
 })
 
-test("certificates are verified against the host's CA store", async () => {
+// macOS and Windows have a store of their own, which no variable replaces.
+test.runIf(has('linux'))("certificates are verified against the host's CA store", async () => {
   const mirror = `https://127.0.0.1:${portOf(secure)}`
   expect(await download(mirror, trusting)).toEqual(binary)
   expect(await download(mirror, { SSL_CERT_DIR: join(folder, 'none') })).toMatch(/^tls: .*NODE_EXTRA_CA_CERTS/)
@@ -66,7 +68,8 @@ test("certificates are verified against the host's CA store", async () => {
 
 test("the host's proxy variables apply", async () => {
   const at = `127.0.0.1:${portOf(proxy)}`
-  const withPassword = { ...trusting, HTTPS_PROXY: `http://user:secret@${at}` }
+  const extraCa = { NODE_EXTRA_CA_CERTS: trusting.SSL_CERT_FILE }
+  const withPassword = { ...extraCa, HTTPS_PROXY: `http://user:secret@${at}` }
   expect(await download('http://mirror.invalid', { http_proxy: at })).toEqual(binary)
   expect(await download('https://kubernetes.default', withPassword)).toEqual(binary)
   expect(await download('https://mirror.invalid', withPassword)).toMatch(/^tls: (?!.*secret)/)

@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import { beforeEach, describe, expect, test } from 'vitest'
 // The reader loads these on first use, which takes seconds in a test.
+import { has } from '../../../test/support/host.ts'
 import '../../cli/manifests/chart.node.ts'
 import '../../cli/manifests/kustomization.node.ts'
 import { naming } from '../../../test/support/facts.ts'
@@ -31,7 +32,6 @@ const read = (names: string | string[], more = {}) =>
   readSource({ paths: [names].flat().map((name) => join(root, name)), ...more })
 const namesIn = ({ summary }) =>
   summary.objects?.map(({ kind, metadata }) => `${kind}/${metadata.name}`) ?? summary.problems ?? summary
-const isPosix = process.platform !== 'win32'
 
 const map = (name: string) => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\ndata:\n  town: Zürich\n`
 const json = (name: string) => JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } })
@@ -116,7 +116,7 @@ describe('charts and kustomizations', () => {
     expect(namesIn(await read('dev', { allowed: [join(root, 'base')] }))).toEqual(['ConfigMap/a'])
   })
 
-  test.runIf(isPosix).each([
+  test.runIf(has('posix')).each([
     ['a chart', chart],
     ['a kustomization', { 'kustomization.yaml': 'resources: [link.yaml]' }],
     ['a folder of manifests', { 'a.yaml': map('a') }],
@@ -192,7 +192,7 @@ describe('refusals', () => {
 
   test('a huge file is refused without being read whole', async () => {
     write({ 'a.yaml': map('a').repeat(500) })
-    fs.truncateSync(join(root, 'a.yaml'), (isPosix ? 5_000 : 50) * 1024 ** 2)
+    fs.truncateSync(join(root, 'a.yaml'), (has('posix') ? 5_000 : 50) * 1024 ** 2)
     expect(namesIn(await read('a.yaml'))).toEqual([expect.stringMatching(naming('a.yaml', '8 MiB'))])
   })
 
@@ -205,7 +205,7 @@ describe('refusals', () => {
     expect(namesIn(await read('shop/Chart.yaml', { isUpload: true }))[0]).toContain('open the folder instead')
   })
 
-  test.runIf(isPosix)('wording: FIFOs, devices and links that loop', async () => {
+  test.runIf(has('posix', 'mkfifo'))('wording: FIFOs, devices and links that loop', async () => {
     fs.mkdirSync(join(root, 'app'))
     execFileSync('mkfifo', [join(root, 'app/pipe.yaml')])
     fs.symlinkSync('/dev/null', join(root, 'device.yaml'))

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { strToU8, zipSync, type ZipOptions } from 'fflate'
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest'
 import type { OpenedFile } from '../../../preload/contract/files.ts'
+import { has } from '../../../test/support/host.ts'
 import { keepUnzippedLesson } from './keep-lesson.ts'
 import { Opener } from './opener.ts'
 import { readFiles } from './read.ts'
@@ -121,7 +122,12 @@ test.each<[string, Uint8Array, RegExp]>([
     /outside/,
   ]),
   ['one name twice', zip({ ...lesson, 'INDEX.json': '{}' }), /twice/],
-  ['a file in the place of a folder', zip({ ...lesson, steps: '' }), /same name/],
+  // Windows opens a folder for appending, so there the file has to come first.
+  [
+    'a file in the place of a folder',
+    zip(has('posix') ? { ...lesson, steps: '' } : { steps: '', ...lesson }),
+    /same name/,
+  ],
   ['manifests', zip({ 'a.yaml': 'kind: Pod' }), /no lesson/],
   ['a lesson that lacks a file', zip({ 'index.json': lesson['index.json'] }), /größe\.md" does not exist/],
 ])('wording: why a file with %s is refused', async (_, archive, reason) => {

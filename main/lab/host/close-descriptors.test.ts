@@ -1,18 +1,19 @@
 import { spawnSync } from 'node:child_process'
-import { expect, test } from 'vitest'
+import { expect } from 'vitest'
+import { testThatNeeds } from '../../../test/support/test-that-needs.ts'
 import { closingDescriptors } from './close-descriptors.ts'
 
-const onLinux = test.runIf(process.platform === 'linux')
+const test = testThatNeeds('linux')
 const env = { PATH: '/usr/bin:/bin' }
 
-onLinux('only the standard streams stay open, and arguments and the exit code pass through', () => {
+test('only the standard streams stay open, and arguments and the exit code pass through', () => {
   const args = ['-c', 'ls /proc/$$/fd; printf "[%s]" "$@"; exit 7', 'sh', 'a b', '', '$HOME*']
   const stdio = Array.from({ length: 14 }, () => 'pipe' as const)
   const { stdout, status } = spawnSync(...closingDescriptors('/bin/sh', args, env), { env, stdio, encoding: 'utf8' })
   expect([stdout, status]).toEqual(['0\n1\n2\n[a b][][$HOME*]', 7])
 })
 
-onLinux('the variables pass through, and no start-up file runs', () => {
+test('the variables pass through, and no start-up file runs', () => {
   const given = { ...env, PS1: '$ ', BASH_ENV: '$(echo ran >&2)', 'a.b': 'c\nd', 'BASH_FUNC_f%%': '() { :; }' }
   const { stdout, stderr } = spawnSync(...closingDescriptors('env', ['-0'], given), { env: given, encoding: 'utf8' })
   const entries = Object.entries(given).map((entry) => entry.join('='))

@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { has } from '../../../test/support/host.ts'
 import { readLoginShell, startedFromTerminal } from './login-environment.ts'
 
 function launchedWith(shell: string, file: string, text: string): NodeJS.ProcessEnv {
@@ -12,7 +13,7 @@ function launchedWith(shell: string, file: string, text: string): NodeJS.Process
   return { HOME: home, SHELL: shell, PATH: '/usr/bin:/bin', INHERITED: 'yes' }
 }
 
-describe.skipIf(process.platform === 'win32')('the login shell', () => {
+describe.runIf(has('posix'))('the login shell', () => {
   test('gives what its start-up files export, whatever they print or leave running', async () => {
     const profile = `echo Welcome=1; export PATH="/opt/tools é:$PATH" NOTE='a=b\nc'; sleep 2 & trap 'echo bye' EXIT`
     const variables = await readLoginShell(launchedWith('/bin/bash', '.bash_profile', profile), 50_000)

@@ -3,9 +3,9 @@ import * as fs from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
+import { has } from '../../../test/support/host.ts'
 import { saveFile } from './save-file.ts'
 
-const isPosix = process.platform !== 'win32'
 let folder: string
 let path: string
 const modeOf = (file: string) => fs.statSync(file).mode & 0o777
@@ -32,17 +32,20 @@ test('writes all parts, and leaves nothing else', async () => {
   expect(fs.readdirSync(folder)).toEqual(['a.orrery'])
 })
 
-test.runIf(isPosix)('a private file is private from its first byte, and another keeps its permissions', async () => {
-  await saveFile(path, 'results', { isPrivate: false })
-  expect(modeOf(path)).toBe(0o640)
-  let partial = ''
-  async function* keys() {
-    expect(modeOf(partial)).toBe(0o600)
-    yield* parts('keys')
-  }
-  await saveFile(path, keys(), { isPrivate: true, onPartial: async (given) => void (partial = given) })
-  expect(modeOf(path)).toBe(0o600)
-})
+test.runIf(has('posix'))(
+  'a private file is private from its first byte, and another keeps its permissions',
+  async () => {
+    await saveFile(path, 'results', { isPrivate: false })
+    expect(modeOf(path)).toBe(0o640)
+    let partial = ''
+    async function* keys() {
+      expect(modeOf(partial)).toBe(0o600)
+      yield* parts('keys')
+    }
+    await saveFile(path, keys(), { isPrivate: true, onPartial: async (given) => void (partial = given) })
+    expect(modeOf(path)).toBe(0o600)
+  },
+)
 
 test('a full disk is named, and the existing file stays', async () => {
   const handle = await fs.promises.open(path)
@@ -73,7 +76,7 @@ test('a missing folder and a folder are refused', async () => {
   expectUnchanged()
 })
 
-test.runIf(isPosix)('a link is written through, and a FIFO is not replaced', async () => {
+test.runIf(has('posix', 'mkfifo'))('a link is written through, and a FIFO is not replaced', async () => {
   const [link, fifo] = [join(folder, 'link'), join(folder, 'fifo')]
   fs.symlinkSync(path, link)
   await saveFile(link, 'new', { isPrivate: false })
@@ -85,7 +88,7 @@ test.runIf(isPosix)('a link is written through, and a FIFO is not replaced', asy
 test('a read-only file is not replaced', async () => {
   fs.chmodSync(path, 0o400)
   // Root may write any ordinary file, but not the kernel's read-only settings.
-  const target = process.getuid?.() === 0 ? '/proc/sys/kernel/osrelease' : path
+  const target = has('root') ? '/proc/sys/kernel/osrelease' : path
   await expect(saveFile(target, 'new', { isPrivate: true })).rejects.toThrow(/permission denied|read-only/)
   expectUnchanged()
 })

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { rootCertificates } from 'node:tls'
 import { afterAll, expect, test } from 'vitest'
+import { has } from '../../../test/support/host.ts'
 import { createPki } from '../../control-plane/apiserver/pki/pki.node.ts'
 import { currentCertificates, systemCertificates } from './system-certificates.ts'
 
@@ -16,7 +17,7 @@ function saved(name: string, text: string | Buffer): string {
   return join(folder, name)
 }
 
-test.skipIf(process.platform === 'win32')('Linux trusts the bundle, the folders and the extra file', async () => {
+test.runIf(has('posix'))('Linux trusts the bundle, the folders and the extra file', async () => {
   mkdirSync(join(folder, 'certs/nested'), { recursive: true })
   saved('certs/company.pem', Buffer.from(`# Société\n${pem('AAAA')}\n${pem('CCCC').replaceAll('\n', '\r')}`, 'latin1'))
   const environment = {

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { parse } from 'yaml'
+import { has } from '../../../test/support/host.ts'
 import { mergeKubeconfigFile } from './kubeconfig-file.ts'
 
 const admin = 'kubernetes-admin@kubernetes'
@@ -86,7 +87,7 @@ test('a lab whose port has new keys keeps its namespace', () => {
   expect(text()).not.toContain('ca-earlier')
 })
 
-test.skipIf(process.platform === 'win32')('a new file is private; links and modes are kept', () => {
+test.runIf(has('posix'))('a new file is private; links and modes are kept', () => {
   fs.symlinkSync('dotfiles/kube', path)
   merge('a')
   expect(fs.statSync(path).mode & 0o777).toBe(0o600)

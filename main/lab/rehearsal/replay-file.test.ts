@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { afterAll, expect, test } from 'vitest'
 import { replacedNote, replayLimits } from '../../../preload/contract/replay-file.ts'
+import { has } from '../../../test/support/host.ts'
 import { formatReplayFile, readReplayFile, replayFileOf, saveReplayFile } from './replay-file.ts'
 
 // Released files look like this one. Never change it: add a fixture for a new format.
@@ -53,7 +54,7 @@ test('a saved finding opens with the same run, is private, and has no password',
     replaced,
     run: { objects, seed: 1 },
   })
-  if (process.platform !== 'win32') expect(statSync(path).mode & 0o077).toBe(0)
+  if (has('posix')) expect(statSync(path).mode & 0o077).toBe(0)
   expect(await saveReplayFile(path, replayFileOf({ objects: run.objects.slice(1) }, subject, '0.4.0'))).toBeUndefined()
 })
 

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
+import { has } from '../../../test/support/host.ts'
 import type { PlannedCheck } from './plan.ts'
 import { supervise, type CheckResult } from './supervisor.ts'
 
@@ -37,7 +38,7 @@ const statuses = (results: readonly CheckResult[]): string[] => results.map(({ s
 
 test.each([
   ['fail', 'While doing fail: it broke'],
-  ['crash', 'While doing crash: the process ended with SIGKILL\nFATAL ERROR\n'],
+  ['crash', `While doing crash: the process ended with ${has('posix') ? 'SIGKILL' : 'exit code 1'}\nFATAL ERROR\n`],
   ['quit', 'While doing quit: the process ended with exit code 0\n'],
 ])('after a check that does %s, the rest run in a new process', async (name, detail) => {
   const results = await run([check('a'), check(name), check('b'), check('c')])

@@ -2,6 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync, symlinkSy
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeEach, expect, test } from 'vitest'
+import { has } from '../../../test/support/host.ts'
 import { CurrentLab } from '../lifecycle/current-lab.ts'
 import { defaultSpec } from '../specs/default-spec.ts'
 import { Lab } from '../lifecycle/lab.ts'
@@ -14,8 +15,9 @@ const spec = defaultSpec('a')
 let home: string
 let store: LabStore
 const path = (...parts: string[]) => join(home, 'labs', ...parts)
-const labNamed = (name: string, folder = home) =>
-  new Lab({
+const labs: Lab[] = []
+function labNamed(name: string, folder = home): Lab {
+  const lab = new Lab({
     name,
     spec,
     home: folder,
@@ -26,12 +28,19 @@ const labNamed = (name: string, folder = home) =>
     host: 'server',
     launchedAt: 0,
   })
+  labs.push(lab)
+  return lab
+}
 
 beforeEach(async () => {
   home = mkdtempSync(join(tmpdir(), 'orrery-store-'))
   store = new LabStore(home)
   await store.create('a', spec)
-  return () => rmSync(home, { recursive: true })
+  return () => {
+    // Windows does not remove a lock that is held.
+    for (const lab of labs.splice(0)) lab.release()
+    rmSync(home, { recursive: true })
+  }
 })
 
 test('a lab in use cannot be changed, copied, started or reset by anyone else', async () => {
@@ -48,14 +57,14 @@ test('a lab in use cannot be changed, copied, started or reset by anyone else', 
 })
 
 test('switching to a lab in use leaves the current lab open', async () => {
-  lockLab(home, 'a')
+  labNamed('a').acquire()
   const current = new CurrentLab(labNamed('b'), () => {})
   current.lab.acquire()
   await expect(current.switchTo(labNamed('a'))).rejects.toThrow('in use')
   expect([current.state.name, lockHolder(home, 'b')]).toEqual(['b', process.pid])
 })
 
-test.runIf(process.platform === 'linux')('a lock is stale when its process ID was reused', async () => {
+test.runIf(has('linux'))('a lock is stale when its process ID was reused', async () => {
   writeFileSync(join(home, 'locks', `a.${process.pid}.1`), '')
   await store.rename('a', 'b')
   expect(readdirSync(join(home, 'locks'))).toEqual([])
@@ -76,7 +85,7 @@ test('an existing lab is never overwritten', async () => {
   expect(store.specOf('b')?.name).toBe('b')
 })
 
-test.skipIf(process.platform === 'win32')('nothing in a duplicate points at the original', async () => {
+test.runIf(has('posix'))('nothing in a duplicate points at the original', async () => {
   writeLabFile(path('a'), { spec, port: 1234 })
   writeFileSync(path('a', 'kubeconfig'), '')
   symlinkSync('lab.json', path('a', 'link'))

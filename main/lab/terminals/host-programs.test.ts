@@ -2,6 +2,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, describe, expect, test, vi } from 'vitest'
+import { has } from '../../../test/support/host.ts'
 import { parseWindowsProcesses, processTable } from '../host/process-table.ts'
 import { programsOfShell } from './host-programs.ts'
 import { Terminals } from './terminals.ts'
@@ -40,7 +41,7 @@ async function openShell(shell: string) {
 
 const programs = () => expect.poll(async () => (await terminals.hostPrograms()).sort(), soon)
 
-describe.skipIf(process.platform === 'win32')('in a real shell', { timeout: 120_000 }, () => {
+describe.runIf(has('posix', 'ps', 'sleep', 'tail', 'cat', 'sort'))('in a real shell', { timeout: 120_000 }, () => {
   writeFileSync(join(workspace, '.zshrc'), '')
 
   test.each(['/bin/bash', '/bin/zsh', '/usr/bin/fish'].filter(existsSync))('%s: jobs in every state', async (shell) => {

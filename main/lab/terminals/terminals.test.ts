@@ -2,6 +2,7 @@ import { existsSync, mkdtempSync, readdirSync, readlinkSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, expect, test, vi } from 'vitest'
+import { has } from '../../../test/support/host.ts'
 import { Terminals } from './terminals.ts'
 
 const workspace = mkdtempSync(join(tmpdir(), 'orrery-terminals-'))
@@ -40,50 +41,59 @@ async function openBash(owner: Terminals, command: string) {
   return { id, text: () => text, shows: (part: string) => expect.poll(() => text, { timeout: 20_000 }).toContain(part) }
 }
 
-test("a change of lab keeps a shell that runs a program, and says so when the program's screen closes", async () => {
-  const lesson = new Terminals(
-    () => place,
-    () => undefined,
-    { idPrefix: 'lesson' },
-  )
-  const editor = String.raw`sh -c 'printf "\033[?1049hopen$((6*7))"; read line; printf "\033[?1049l"'`
-  const { id, text, shows } = await openBash(lesson, editor)
-  await shows('open42')
-  await lesson.closeHostShells(terminals)
-  await lesson.closeAll()
-  expect(await terminals.hostPrograms(id)).toEqual(['sh'])
-  expect(text()).not.toContain('was closed')
-  terminals.write(id, '\r')
-  await shows('To use the current lab, open a new tab')
-  terminals.write(id, 'exit\r')
-  await expect.poll(() => terminals.list(), { timeout: 20_000 }).toEqual([])
-})
+test.runIf(has('posix'))(
+  "a change of lab keeps a shell that runs a program, and says so when the program's screen closes",
+  async () => {
+    const lesson = new Terminals(
+      () => place,
+      () => undefined,
+      { idPrefix: 'lesson' },
+    )
+    const editor = String.raw`sh -c 'printf "\033[?1049hopen$((6*7))"; read line; printf "\033[?1049l"'`
+    const { id, text, shows } = await openBash(lesson, editor)
+    await shows('open42')
+    await lesson.closeHostShells(terminals)
+    await lesson.closeAll()
+    expect(await terminals.hostPrograms(id)).toEqual(['sh'])
+    expect(text()).not.toContain('was closed')
+    terminals.write(id, '\r')
+    await shows('To use the current lab, open a new tab')
+    terminals.write(id, 'exit\r')
+    await expect.poll(() => terminals.list(), { timeout: 20_000 }).toEqual([])
+  },
+)
 
-test('binary input reaches a program byte for byte', async () => {
+test.runIf(has('posix', 'stty', 'od'))('binary input reaches a program byte for byte', async () => {
   const { id, shows } = await openBash(terminals, 'stty raw; echo raw$((6*7)); od -An -N3 -tx1')
   await shows('raw42')
   terminals.writeBinary(id, 'M\xc8\xff')
   await shows('4d c8 ff')
 })
 
-test('a paste larger than the pty’s buffers arrives whole in a program that prints what it reads', async () => {
-  const { id, shows } = await openBash(terminals, 'stty -echo; echo ready$((6*7)); tee /dev/tty | wc -c')
-  await shows('ready42')
-  terminals.write(id, `${'x'.repeat(63)}\r`.repeat(4096))
-  terminals.write(id, '\x04')
-  await shows(String(64 * 4096))
-})
+test.runIf(has('posix', 'stty', 'tee', 'wc'))(
+  'a paste larger than the pty’s buffers arrives whole in a program that prints what it reads',
+  async () => {
+    const { id, shows } = await openBash(terminals, 'stty -echo; echo ready$((6*7)); tee /dev/tty | wc -c')
+    await shows('ready42')
+    terminals.write(id, `${'x'.repeat(63)}\r`.repeat(4096))
+    terminals.write(id, '\x04')
+    await shows(String(64 * 4096))
+  },
+)
 
-test('a paste that no program reads blocks neither another tab nor closing', async () => {
-  const { id, shows } = await openBash(terminals, 'stty raw -echo; echo ready$((6*7)); sleep 600')
-  await shows('ready42')
-  terminals.write(id, 'x'.repeat(1 << 20))
-  await (await openBash(terminals, 'echo other$((6*7))')).shows('other42')
-  await terminals.closeAll()
-  expect(terminals.list()).toEqual([])
-})
+test.runIf(has('posix', 'stty', 'sleep'))(
+  'a paste that no program reads blocks neither another tab nor closing',
+  async () => {
+    const { id, shows } = await openBash(terminals, 'stty raw -echo; echo ready$((6*7)); sleep 600')
+    await shows('ready42')
+    terminals.write(id, 'x'.repeat(1 << 20))
+    await (await openBash(terminals, 'echo other$((6*7))')).shows('other42')
+    await terminals.closeAll()
+    expect(terminals.list()).toEqual([])
+  },
+)
 
-test('closing waits for a shell that ignores the hang-up', async () => {
+test.runIf(has('posix'))('closing waits for a shell that ignores the hang-up', async () => {
   vi.stubEnv('SHELL', '/bin/bash')
   const { id, hostPid } = await terminals.open({ kind: 'shell' }, 80, 24)
   let text = ''
@@ -98,7 +108,7 @@ test('closing waits for a shell that ignores the hang-up', async () => {
   expect(() => process.kill(hostPid!, 0)).toThrow('ESRCH')
 })
 
-test.runIf(process.platform === 'linux').each(['/bin/bash', '/bin/zsh'].filter(existsSync))(
+test.runIf(has('linux', 'sleep')).each(['/bin/bash', '/bin/zsh'].filter(existsSync))(
   "%s does not inherit another tab's terminal",
   async (shell) => {
     vi.stubEnv('SHELL', shell)
@@ -111,7 +121,7 @@ test.runIf(process.platform === 'linux').each(['/bin/bash', '/bin/zsh'].filter(e
   },
 )
 
-test('a shell that a signal ends exits with 128 plus its number', async () => {
+test.runIf(has('posix'))('a shell that a signal ends exits with 128 plus its number', async () => {
   const { id } = await openBash(terminals, 'kill -KILL $$')
   const exit = await new Promise((resolve) =>
     terminals.listen(

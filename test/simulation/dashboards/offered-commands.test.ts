@@ -7,6 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { createPki } from '../../../main/control-plane/apiserver/pki/pki.node.ts'
 import { withFieldSelector } from '../../../renderer/shared/api/field-selector.ts'
 import { buildCommand, exportKubeconfig } from '../../../main/text/build-command.ts'
+import { has } from '../../support/host.ts'
 import { bootedLab, epoch, type SimulatedLab } from '../support/simulated-lab.ts'
 import { runOnMachine, TestTerminal } from '../support/test-terminal.ts'
 
@@ -55,6 +56,7 @@ test.for([
 ] as const)(
   '%s parses every quoted word back to the original',
   ([program, shell, flag, show], { skip, onTestFinished }) => {
+    skip(!has('posix', program))
     const folder = mkdtempSync(join(tmpdir(), 'orrery-quoting-'))
     onTestFinished(() => rmSync(folder, { recursive: true }))
     const lines = texts.flatMap((text) => [
@@ -72,7 +74,6 @@ test.for([
       POWERSHELL_UPDATECHECK: 'Off',
     }
     const result = spawnSync(program, [flag, 'words.ps1'], { cwd: folder, env, encoding: 'utf8' })
-    if (result.error?.message.includes('ENOENT')) skip(`${program} is not installed`)
     expect(result.stderr).toBe('')
     expect(result.stdout.split('\0').slice(0, -1)).toEqual(texts.flatMap((text) => [...asArguments(text), text]))
   },

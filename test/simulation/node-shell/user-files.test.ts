@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { WorkspaceFolder } from '../../../main/cluster/console/workspace-folder.node.ts'
+import { has } from '../../support/host.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
 import { runOnMachine } from '../support/test-terminal.ts'
 
@@ -115,7 +116,7 @@ describe('Windows-1252', () => {
   })
 })
 
-test.runIf(process.platform === 'linux').each<[string, Files, string]>([
+test.runIf(has('linux')).each<[string, Files, string]>([
   ['rename chart.yaml to Chart.yaml', { 'chart.yaml': metadata }, 'helm template a .'],
   ['Values.yaml is not read as values.yaml', chart({ 'Values.yaml': 'a: 1' }), 'helm template a .'],
   ['rename DockerFile to Dockerfile', { DockerFile: 'FROM busybox' }, 'docker build .'],

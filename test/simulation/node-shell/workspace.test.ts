@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { WorkspaceFolder } from '../../../main/cluster/console/workspace-folder.node.ts'
+import { has } from '../../support/host.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
 import { runOnMachine, TestTerminal } from '../support/test-terminal.ts'
 
@@ -105,7 +106,7 @@ test('kubectl applies a manifest saved as UTF-16 with CRLF', async () => {
   expect(await ok('kubectl apply -f a.yaml')).toBe('configmap/a created\n')
 })
 
-test('no path or link escapes the workspace', async () => {
+test.runIf(has('posix'))('no path or link escapes the workspace', async () => {
   for (const name of ['../outside', '../linked']) fs.writeFileSync(at(name), 'kept')
   fs.symlinkSync(at('../outside'), at('soft'))
   fs.symlinkSync(at('../absent'), at('dangling'))

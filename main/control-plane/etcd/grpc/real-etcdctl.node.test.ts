@@ -1,16 +1,8 @@
-import { execFile, execFileSync, spawn } from 'node:child_process'
+import { execFile, spawn } from 'node:child_process'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { has } from '../../../../test/support/host.ts'
 import { until } from '../../../../test/support/until.ts'
 import { liveEtcd, type LiveEtcd } from '../testing/live-etcd.ts'
-
-const found = ((): boolean => {
-  try {
-    execFileSync('etcdctl', ['version'], { stdio: 'ignore' })
-    return true
-  } catch {
-    return false
-  }
-})()
 
 let etcd: LiveEtcd
 beforeAll(async () => {
@@ -41,7 +33,7 @@ function run(args: readonly string[], environment: Readonly<Record<string, strin
   })
 }
 
-describe.skipIf(!found)('the real etcdctl on the simulated etcd', () => {
+describe.runIf(has('etcdctl'))('the real etcdctl on the simulated etcd', () => {
   it('puts, gets and deletes', async () => {
     expect(await etcdctl('put', '/a/1', 'one')).toEqual({ stdout: 'OK\n', stderr: '', code: 0 })
     expect((await etcdctl('put', '/a/2', 'two', '--prev-kv')).stdout).toBe('OK\n')

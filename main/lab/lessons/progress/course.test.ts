@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { has } from '../../../../test/support/host.ts'
 import { listCourses, readCourse } from './course.ts'
 import { emptyProgress } from './progress-file.ts'
 import { nextLesson } from './study-paths.ts'
@@ -58,7 +59,7 @@ test('a course that was moved, emptied or broken stays listed, with the reason',
   ])
 })
 
-test.runIf(process.platform === 'linux')('a file whose name has the wrong letter case is reported', () => {
+test.runIf(has('linux'))('a file whose name has the wrong letter case is reported', () => {
   const read = (files: Parameters<typeof scratchFolder>[0]) => readCourse(scratchFolder(files), emptyProgress())
   expect(() => read({ 'Structure.json': { items: [] }, 'a/index.json': scenario('A') })).toThrow(
     'rename Structure.json to structure.json',

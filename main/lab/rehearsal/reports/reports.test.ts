@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { defaultAssumptions } from '../../../../preload/contract/rehearsal.ts'
+import { has } from '../../../../test/support/host.ts'
 import { junitFailure, junitReport } from './junit.ts'
 import { jsonReport } from './report.ts'
 import { textReport } from './text.ts'
@@ -96,7 +97,7 @@ test('control characters in names stay text', () => {
 const xmllint = (xml: string, path: string) =>
   spawnSync('xmllint', ['--xpath', path, '-'], { input: xml, encoding: 'utf8' })
 
-test.skipIf(xmllint('<a/>', '/a').error)('libxml2 reads the JUnit report, with markup as text', () => {
+test.runIf(has('xmllint'))('libxml2 reads the JUnit report, with markup as text', () => {
   const xml = junitReport(reportWith(markup))
   const value = (path: string, from = xml): string => xmllint(from, `string(${path})`).stdout.trim()
   expect(value('//testsuite/@name')).toBe(`Deployment shop/${shown}`)

@@ -1,7 +1,8 @@
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { dirname, join, sep } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { has } from '../../../../test/support/host.ts'
 import { writeArchive } from '../../../cli/helm/chart/archive.ts'
 import { productFolder } from '../../host/paths.ts'
 import { prepare, type RehearsalRequest } from './request.ts'
@@ -71,7 +72,8 @@ function read(files: Files, request: RehearsalRequest = {}) {
   const folder = folderWith(files)
   const placed = JSON.stringify({ paths: ['@'], ...request }).replaceAll('"@', JSON.stringify(folder).slice(0, -1))
   return prepare(JSON.parse(placed)).catch((error) => {
-    throw new Error(error.message.replaceAll(`${folder}/`, '').replaceAll(folder, '.'))
+    const [message, root] = [error.message, folder].map((text) => text.replaceAll(sep, '/'))
+    throw new Error(message.replaceAll(`${root}/`, '').replaceAll(root, '.'))
   })
 }
 
@@ -208,9 +210,11 @@ describe('charts', () => {
 
   test('gives the previous release, an archive, its own values', async () => {
     const packed = Object.entries(chart).map(([name, text]) => [name.slice('chart/'.length), Buffer.from(text)])
+    // Windows allows no quotation mark in a name.
+    const values = has('posix') ? 'a,"b.yaml' : 'a,b.yaml'
     const { input } = await read(
-      { ...chart, 'shop.tgz': writeArchive('shop', new Map(packed), 0), 'a,"b.yaml': 'replicas: 4' },
-      { paths, releaseName: 'live', values: ['@/a,"b.yaml'], from: { paths: ['@/shop.tgz'], set: ['replicas=3'] } },
+      { ...chart, 'shop.tgz': writeArchive('shop', new Map(packed), 0), [values]: 'replicas: 4' },
+      { paths, releaseName: 'live', values: [`@/${values}`], from: { paths: ['@/shop.tgz'], set: ['replicas=3'] } },
     )
     expect([input.objects.at(-1), input.from.at(-1)]).toMatchObject([
       { metadata: { name: 'live' }, spec: { replicas: 4 } },

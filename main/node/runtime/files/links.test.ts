@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, statSync, symlinkSync, wr
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
+import { has } from '../../../../test/support/host.ts'
 import { Random } from '../../../kernel/random.ts'
 import { FileSystem } from './file-system.ts'
 import { DirectoryInode } from './inode.ts'
@@ -14,7 +15,7 @@ function outcome(resolve) {
   }
 }
 
-it.runIf(process.platform === 'linux')('follows relative and absolute links as Linux does', () => {
+it.runIf(has('linux'))('follows relative and absolute links as Linux does', () => {
   const random = new Random(1)
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'orrery-links-')))
   onTestFinished(() => rmSync(folder, { recursive: true }))
