@@ -21,6 +21,12 @@ export interface Observer {
   close(): void
 }
 
+/** ext4 writes a file that was overwritten in place to the drive at once, which takes longer than most commands. */
+function recreate(path: string, text: string): void {
+  rmSync(path, { force: true })
+  writeFileSync(path, text)
+}
+
 /** Fills the lab's default namespace, then runs commands against that state, one at a time. */
 export async function startObserver(labConfig: string): Promise<Observer> {
   const folder = mkdtempSync(join(tmpdir(), 'parity-flags-'))
@@ -63,8 +69,8 @@ export async function startObserver(labConfig: string): Promise<Observer> {
       known.set(tool, cache)
       const key = argv.join(' ')
       if (!cache.has(key)) {
-        writeFileSync(kubeconfig, config)
-        writeFileSync(join(folder, 'seen'), '')
+        recreate(kubeconfig, config)
+        recreate(join(folder, 'seen'), '')
         const { out, err, code } = await tool({ argv, kubeconfig, folder, editor: `sh ${folder}/editor.sh` })
         cache.set(key, {
           out: masked(out + readFileSync(join(folder, 'seen'), 'utf8')),
