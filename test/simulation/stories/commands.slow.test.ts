@@ -120,7 +120,8 @@ test('starts a pod only after its claim is bound and it is scheduled', async () 
 
 test('draws the Deployment that the namespace controller deletes', async () => {
   await run('kubectl create namespace shop; kubectl -n shop create deployment till --image=nginx')
-  const { steps, subject, outcome } = await run('kubectl delete namespace shop')
+  const story = await run('kubectl delete namespace shop')
+  const { steps, subject, outcome } = story
   const step = steps.find(
     ({ actor, about }) => actor === 'namespace controller' && about.includes('Deployment/shop/till'),
   )!
@@ -129,7 +130,14 @@ test('draws the Deployment that the namespace controller deletes', async () => {
     component: 'controllers',
     focus: { objects: ['Deployment/shop/till'] },
   })
-  judgePicture({ lab, subject, at: undefined, step, check: (_, holds, truth) => expect(holds, truth).toBe(true) })
+  judgePicture({
+    lab,
+    subject,
+    story,
+    at: undefined,
+    step,
+    check: (_, holds, truth) => expect(holds, truth).toBe(true),
+  })
   expect(outcome.type).toBe('done')
 })
 

@@ -98,7 +98,7 @@ export class StoryJudge {
       checkOf('legibility')('its picture', illegibility.length === 0, illegibility.join(', and '))
       for (const chapter of allChapters(story)) {
         const deltas = chapter.steps.find(({ focus }) => focus === chapter.focus)?.deltas ?? []
-        judgePicture({ lab, subject, at: undefined, step: { ...chapter, deltas }, check: checkOf('picture') })
+        judgePicture({ lab, subject, story, at: undefined, step: { ...chapter, deltas }, check: checkOf('picture') })
       }
     }
   }

@@ -35,7 +35,8 @@ test(`captions agree with the API’s history and the exit codes (seed ${seed})`
     return last?.type === 'DELETED' ? undefined : last?.object
   }
   function read(subject, command, at?) {
-    for (const step of [undefined, ...storyOf(lab, subject, at).steps])
+    const story = storyOf(lab, subject, at)
+    for (const step of [undefined, ...story.steps])
       for (const [file, { judge }] of judges) {
         const check = (caption, holds, truth) => {
           claims[file]++
@@ -46,7 +47,7 @@ test(`captions agree with the API’s history and the exit codes (seed ${seed})`
           if (isDue && !groups) check(caption, false, `it should match ${pattern}`)
           return groups
         }
-        judge({ lab, subject, command, step, at, changes, objectAt, check, claim })
+        judge({ lab, subject, story, command, step, at, changes, objectAt, check, claim })
       }
   }
   const ran = []

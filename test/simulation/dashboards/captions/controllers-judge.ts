@@ -7,7 +7,7 @@ import {
   reconcileCaption,
   reconcileSteps,
 } from '../../../../renderer/dashboards/controllers/reconcile-text.ts'
-import { recordsOf, storyOf } from '../../support/history.ts'
+import { recordsOf } from '../../support/history.ts'
 import type { ApiChange, Judge, Reading } from './reading.ts'
 
 const ownerKinds = { 'deployment-controller': 'Deployment', 'replicaset-controller': 'ReplicaSet' }
@@ -25,13 +25,13 @@ const verbs: Record<string, (change: ApiChange) => boolean> = {
 }
 
 export const judge: Judge = (reading) => {
-  const { lab, subject, step, at, changes, check, claim } = reading
+  const { lab, subject, story, step, at, changes, check, claim } = reading
   if (step && step.component !== 'controllers') return
   const { records, focus } = recordsOf(lab, 'reconcile', { subject, at, step: step?.focus, limit: 100 })
   const record = step ? stepReconcile(focus, step.focus) : mainReconcile(records, focus)
   if (!record) return
   const { facts, commandId } = record
-  const pod = storyOf(lab, subject, at).lead
+  const pod = story.lead
   const all = commandId && recordsOf(lab, 'reconcile', { subject: { type: 'command', id: commandId }, at, limit: 100 })
   const series = all && !step ? seriesOf(record, all.records, all.total, pod) : undefined
   const caption = unmarked(reconcileCaption(facts, { series, object: pod }))

@@ -21,12 +21,13 @@ beforeAll(async () => {
 
 /** The sentences of a story whose steps all have their own picture. */
 function sentencesOf(subject: Subject): string {
-  const { steps } = storyOf(lab, subject)
+  const story = storyOf(lab, subject)
+  const { steps } = story
   const faults = new Set<string>()
   const check = (sentence: string, holds: boolean, truth: string): void => {
     if (!holds) faults.add(`"${sentence}" But ${truth}`)
   }
-  for (const step of steps) judgePicture({ lab, subject, at: undefined, step, check })
+  for (const step of steps) judgePicture({ lab, subject, story, at: undefined, step, check })
   expect.soft([...faults]).toEqual([])
   return steps.map(({ sentence }) => sentence).join('\n')
 }

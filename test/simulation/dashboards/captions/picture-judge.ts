@@ -5,11 +5,11 @@ import { mainCall } from '../../../../renderer/dashboards/cloud/call-text.ts'
 import { stepReconcile } from '../../../../renderer/dashboards/controllers/choose-reconcile.ts'
 import { mainWrites } from '../../../../renderer/dashboards/controllers/reconcile-text.ts'
 import { recordToShow } from '../../../../renderer/dashboards/kube-proxy/proxy-scene.ts'
-import { recordsOf, storyOf } from '../../support/history.ts'
+import { recordsOf } from '../../support/history.ts'
 import { shownRequest, shownWrite } from '../../support/story-records.ts'
 import type { Judge, Reading } from './reading.ts'
 
-type Position = Pick<Reading, 'lab' | 'subject' | 'at' | 'check'> & { readonly step: StoryStep }
+type Position = Pick<Reading, 'lab' | 'subject' | 'story' | 'at' | 'check'> & { readonly step: StoryStep }
 
 /** Of the objects that a step wrote or its record names: the one in its sentence, or else the first. */
 function objectOf({ deltas, focus, sentence }: StoryStep): string | undefined {
@@ -23,7 +23,14 @@ function objectOf({ deltas, focus, sentence }: StoryStep): string | undefined {
 }
 
 /** The record that the step's own dashboard draws, with the objects that it shows of it. */
-function drawnFor({ lab, subject, at, step, check }: Position): Pick<HistoryRecord, 'objects' | 'time'> | undefined {
+function drawnFor({
+  lab,
+  subject,
+  story,
+  at,
+  step,
+  check,
+}: Position): Pick<HistoryRecord, 'objects' | 'time'> | undefined {
   const query = { subject, at, step: step.focus }
   const machine = machineOf(step.process)
   switch (step.component) {
@@ -55,7 +62,7 @@ function drawnFor({ lab, subject, at, step, check }: Position): Pick<HistoryReco
     }
     case 'controllers': {
       const record = stepReconcile(recordsOf(lab, 'reconcile', query).focus, step.focus)
-      const group = record && mainWrites(record.facts, storyOf(lab, subject, at).lead)
+      const group = record && mainWrites(record.facts, story.lead)
       if (!record || step.type === 'warning') return record
       check(step.sentence, group?.spanIds.includes(step.spanId) ?? false, 'its picture has another write')
       check(step.sentence, group?.reason !== undefined, 'the controller gave no reason')

@@ -1,4 +1,4 @@
-import type { StoryStep } from '../../../../preload/contract/story.ts'
+import type { Story, StoryStep } from '../../../../preload/contract/story.ts'
 import type { Subject } from '../../../../preload/contract/history.ts'
 import type { SimulatedLab } from '../../support/simulated-lab.ts'
 
@@ -27,6 +27,8 @@ export interface RanCommand {
 export interface Reading {
   readonly lab: SimulatedLab
   readonly subject: Subject
+  /** The subject's story at the viewed time. */
+  readonly story: Story & { readonly steps: readonly StoryStep[] }
   /** Set if the subject is a command. */
   readonly command: RanCommand | undefined
   /** A judge gets each subject once without a step, and once for each step. */

@@ -1,6 +1,5 @@
 import { plural } from '../../../../main/text/plural.ts'
 import { byCode } from '../../../support/facts.ts'
-import { storyOf } from '../../support/history.ts'
 import type { ApiChange, Judge } from './reading.ts'
 
 const replicas = (object: ApiChange['previous']): unknown => object?.spec?.replicas
@@ -49,10 +48,10 @@ const otherTypes =
     .split(/\s+/)
     .map((type) => type.replace('-', ' '))
 
-export const judge: Judge = ({ lab, subject, command, step, at, changes, check, claim }) => {
+export const judge: Judge = ({ story, command, step, at, changes, check, claim }) => {
   const known = changes.filter(({ time }) => time >= (command?.startedAt ?? 0) && time <= (at ?? Infinity) + 50)
   if (!step) {
-    const { steps } = storyOf(lab, subject, at)
+    const { steps } = story
     if (!command || at !== undefined) return
     const told = steps.map(({ title }) => title).join(', ')
     const isRejected = steps.some(({ type, failed }) => type === 'rejected' && failed)
