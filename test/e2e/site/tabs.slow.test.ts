@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { chromium, type Page } from 'playwright-core'
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { findBrowser } from '../../support/find-browser.mjs'
 import { chromiumFlags, chromiumPath } from '../support/browser.ts'
 import { lacks, launchDriver } from './support/browsers.ts'
 import { limitMs } from './support/driver.ts'
@@ -97,7 +98,8 @@ describe.runIf(chromiumPath)('tabs and storage', { timeout: 240_000 }, () => {
     const blocked = { profile: { default_content_setting_values: { cookies: 2 } } }
     writeFileSync(join(profile, 'Default', 'Preferences'), JSON.stringify(blocked))
     const context = await chromium.launchPersistentContext(profile, {
-      executablePath: chromiumPath!,
+      // The headless shell reads no preferences.
+      executablePath: findBrowser()!,
       args: chromiumFlags,
     })
     onTestFinished(() => context.close())
