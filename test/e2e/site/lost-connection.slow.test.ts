@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { chromiumPath } from '../support/browser.ts'
+import { openWithBridge } from './support/site-bridge.ts'
 import { siteFolder, type StaticServer } from './support/static-server.ts'
 import { drop, lessonFile, run, sees, useVisitor } from './support/visitor.ts'
 
@@ -21,11 +22,11 @@ async function whileAway(page: Page, site: StaticServer, act: () => Promise<unkn
 describe.runIf(chromiumPath)('when the site’s host is away', { timeout: 300_000 }, () => {
   const visit = useVisitor()
 
-  async function openLesson(): ReturnType<typeof visit> {
+  async function openLesson() {
     const { page, site } = await visit()
-    await page.goto(`${site.url}?lesson=tasks/first-pod`)
+    const lab = await openWithBridge(page, `${site.url}?lesson=tasks/first-pod`)
     await run(page, 'kubectl get nodes', 'Ready')
-    return { page, site }
+    return { page, site, lab }
   }
 
   test('commands and views wait, and carry on', async () => {
@@ -41,7 +42,9 @@ describe.runIf(chromiumPath)('when the site’s host is away', { timeout: 300_00
   })
 
   test('pods wait for their engines, and never restart', async () => {
-    const { page, site } = await openLesson()
+    const { page, site, lab } = await openLesson()
+    // Images are pulled and databases start on the lab's clock.
+    await lab.call('time.setSpeed', { speed: 10 })
     const pods = [
       ['postgres:17 --env POSTGRES_PASSWORD=x', 'psql -h 127.0.0.1 -U postgres -c "select 1"'],
       ['mysql:8 --env MYSQL_ROOT_PASSWORD=x', 'mysql -px -e "select 1"'],
