@@ -1,7 +1,7 @@
 # The slow files and lessons that a change in each folder can break. A change runs the rows of all its enclosing folders.
 #
 # A name is a glob for a slow file or its folder, without `test/` and `.slow.test.ts`. `lesson/ID` is a lesson.
-# A test also runs when it is changed itself, or a file that it imports, directly or through test helpers.
+# test/README.md, under "What CI runs", says which other tests a change runs.
 
 # Every change: the first half hour, the desktop app from launch to relaunch, and what users have stored.
 .: >

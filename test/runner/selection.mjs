@@ -1,6 +1,7 @@
 /** Chooses the slow files and lessons that CI runs for a change. */
 import { posix } from 'node:path'
 import { shareCount, shareOf } from './rotation.mjs'
+import { similarTestsIn } from './similar-tests.mjs'
 import { matching } from './slow-tests.mjs'
 import { importersIn } from './touched-tests.mjs'
 
@@ -21,7 +22,7 @@ export const everyChange = '.'
 export const isWithin = (path, folder) => path === folder || path.startsWith(`${folder}/`)
 
 /** @type {(file: string) => boolean} */
-const isTestCode = (file) => /^test\/|\/testing\//.test(file)
+const isTestCode = (file) => /^test\/|\/testing\/|\.test\.ts$/.test(file)
 
 /**
  * The tests that import a file, directly or through test helpers. Through the product, every cluster would import it.
@@ -47,7 +48,8 @@ function neighboursOf(file, tests) {
 }
 
 /**
- * A list of tests for each row that the change touches, and for each changed file that tests use.
+ * A list of tests for each row that the change touches, and for each changed file: those that use it, and those that
+ * resemble it.
  *
  * @type {(changed: readonly string[], project: Project) => string[][]}
  */
@@ -60,7 +62,9 @@ function touchedLists(changed, { tests, table, sources }) {
       ? [...usersOf(file, importers)].filter((user) => tests.has(user))
       : neighboursOf(file, paths),
   )
-  return [...rows.map(([, patterns]) => patterns.flatMap((pattern) => matching(pattern, paths))), ...users]
+  const similarTo = similarTestsIn(new Map([...sources].filter(([path]) => tests.has(path))))
+  const similar = changed.filter((file) => sources.has(file) && !isTestCode(file)).map((file) => similarTo(file, sources.get(file)))
+  return [...rows.map(([, patterns]) => patterns.flatMap((pattern) => matching(pattern, paths))), ...users, ...similar]
 }
 
 /**

@@ -15,6 +15,9 @@ const project = {
   ]),
   sources: new Map([
     [slow('c/other'), "import '../support/outer.ts'\nimport '../../main/c/direct.ts'"],
+    [slow('b/only'), "expect(await read('cpu.stat')).toContain('throttled_usec')"],
+    [slow('a/long'), "expect(await read('other')).toContain('ready')"],
+    ['main/d/cgroup.ts', 'export const stat = (time) => `throttled_usec ${time}`'],
     ['test/support/outer.ts', "import './inner.ts'"],
     ['test/support/inner.ts', ''],
     ['main/c/direct.ts', "import './indirect.ts'"],
@@ -33,6 +36,7 @@ test.each([
   [slow('a/long'), [slow('a/long')]],
   ['main/c/direct.ts', [slow('c/other')]],
   ['main/c/indirect.ts', []],
+  ['main/d/cgroup.ts', [slow('b/only')]],
   ['test/support/inner.ts', [slow('c/other')]],
   ['test/c/data/expected.txt', [slow('c/other')]],
 ])('a change to %s runs its tests, and those of every change', (file, tests) => {
