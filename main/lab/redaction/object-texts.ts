@@ -1,6 +1,7 @@
 /** Rewrites the strings of an object, and tells for each where it stands. */
 import { decodeBase64Text, encodeBase64Text, isBase64 } from '../../api/machinery/codec/base64.ts'
 import { isObject } from '../../api/machinery/json-value.ts'
+import { namesCredential } from '../../api/machinery/masking/credential-names.ts'
 
 export interface TextPlace {
   /** Such as `spec.containers[web].env[PASSWORD].value`. */
@@ -27,6 +28,7 @@ const wordsOf = (list: unknown): string[] => (Array.isArray(list) ? list.map(Str
 export function withTexts<T extends object>(object: T, rewrite: Rewrite): T {
   function visit(value: unknown, place: TextPlace): unknown {
     if (typeof value === 'string') return rewrite(value, place)
+    if (typeof value === 'number' && namesCredential(place.name)) return visitEntry(value, false, place)
     if (Array.isArray(value))
       return value.map((item: unknown, index) => {
         const label = isObject(item) && typeof item['name'] === 'string' ? item['name'] : index

@@ -76,6 +76,8 @@ test.each([
   ['DBPASS', 'SECRET'],
   ['DB_PASSWORD_PROD', 'SECRET'],
   ['password.txt', 'SECRET'],
+  ['.env', 'DB_PW=SECRET\n'],
+  ['a.py', 'page = """\n<password>SECRET</password>\n"""'],
   ['ODBC', 'Server=db;Uid=sa;Pwd=SECRET;'],
   ['a.yaml', 'db:\n  password: |\n    SECRET\n  user: app\n'],
   ['a.yaml', 'password: >-\n  SECRET\n'],
@@ -102,6 +104,18 @@ test.each([
   for (const word of ['heron', 'walnut27heron']) expect(redacted(make(word))).toEqual([make('placeholder')])
 })
 
+test('a numeric password is replaced with a string, so JSON stays valid', () => {
+  const objects = (password: number | string) => {
+    const login = { port: 5432, password }
+    return [
+      configMap({ 'a.json': JSON.stringify(login), 'b.json': JSON.stringify({ inner: JSON.stringify(login) }) }),
+      configMap({ 'a.py': `login = ${JSON.stringify(login, undefined, 2)}` }),
+      object('Database', 'a', { spec: login }),
+    ]
+  }
+  for (const number of [4711, 20240117]) expect(redacted(...objects(number))).toEqual(objects('placeholder'))
+})
+
 test("a password's hash is replaced", () => {
   const make = (hash: string) => configMap({ auth: `admin:${hash}\n` })
   expect(redacted(make(`$2y$05$${'aB3./'.repeat(10)}`))).toEqual([make('placeholder')])
@@ -112,6 +126,7 @@ test('settings and code that only mention a password stay', () => {
     PASSWORD_ENCRYPTION: 'scram-sha-256',
     CACHE_BYPASS: 'always',
     PWD: '/app',
+    'a.env': 'PWD=/\n',
     'a.sh': 'echo ${PASSWORD:-} ${PASSWORD:0:4} ${PASSWORD:?missing} ${PASSWORD:-$OTHER}\npasswd root\n',
     'a.py': 'fields = ["user", "password", "email"]\nask("Your password: " + hint + "?")\n',
     'nginx.conf': 'memcached_pass cache:11211;\nproxy_pass http://web;\n',

@@ -14,7 +14,6 @@ import { replaceSpans, spansIn, spansInWords } from '../../api/machinery/masking
 import { KnownValues, searchedLengthMin } from './known-values.ts'
 import { MadeUpValues } from './made-up-values.ts'
 import { withTexts, type TextPlace } from './object-texts.ts'
-import { namesPassword, spansInSettings } from './setting-patterns.ts'
 
 interface Manifest {
   readonly kind: string
@@ -38,7 +37,7 @@ const keyStore = /\.(?:jks|jceks|p12|pfx|keystore|keytab)$/
 const searchedLengthMax = 4_096
 
 const wordsIn = (text: string): string[] => text.match(/[\w-]+/g) ?? []
-const isPasswordKey = (key: string): boolean => namesPassword(key) || mayNameCredential(key) || /pass|pw$/i.test(key)
+const isPasswordKey = (key: string): boolean => namesCredential(key) || mayNameCredential(key) || /pass|pw$/i.test(key)
 
 /** Learns the passwords of a set of objects first, because one object can use what another one names. */
 export class Redactor {
@@ -131,21 +130,19 @@ export class Redactor {
       if (!this.#commandSpans.has(command.words)) this.#commandSpans.set(command.words, spansInWords(command.words))
       const spans = this.#commandSpans.get(command.words)![command.index] ?? []
       // Of `user:password`, the user stays.
-      return [...spans, ...spansInSettings(text, name)]
+      return spans
         .map(([start, end]): Span => [start + (start === 0 ? (/^[\w.@-]*:(?=.)/.exec(text)?.[0].length ?? 0) : 0), end])
         .filter((span) => !isSyntax(text.slice(...span)))
     }
     if (role !== 'secret' && path.includes('httpHeaders[')) return spansInHeader(name, text)
     // A chart's checksum of its Secret would let a reader test guesses.
-    const isNamed = isCredential(name, text) || (namesPassword(name) && isLiteral(text))
-    const isWhole = isNamed || keyStore.test(name) || /^checksum\/.*secret/.test(name)
+    const isWhole = isCredential(name, text) || keyStore.test(name) || /^checksum\/.*secret/.test(name)
     // In stories these stand for a file or a gap, but a variable's value is what the program gets.
     const isPlain = namesCredential(name) && /^(?:@|password$)/i.test(text)
     if (role !== 'secret' && (isWhole || isPlain) && (role === 'text' || !this.#isName(text))) return [[0, text.length]]
-    return [
-      ...spansIn(text).filter(([start]) => !sourceFile.test(name) || isQuoted(text, start)),
-      ...spansInSettings(text, name),
-    ].filter((span) => sourceFile.test(name) || !isSyntax(text.slice(...span)))
+    return spansIn(text, name).filter((span) =>
+      sourceFile.test(name) ? !isExpression(text, span) : !isSyntax(text.slice(...span)),
+    )
   }
 
   #replaced(text: string, place: TextPlace): string {
@@ -155,7 +152,10 @@ export class Redactor {
     const inUrls = [...text.matchAll(/(?<=:\/\/[^\s:/@]*:)[^\s@]+(?=@)/g)].filter(([word]) => this.#passwords.has(word))
     const found = inUrls.map(({ 0: word, index }): Span => [index, index + word.length])
     const spans = [...this.#spansOf(text, place), ...this.#known.spansIn(text, place.role === 'text'), ...found]
-    return replaceSpans(text, spans, (value) => this.#known.replacementOf(value) ?? this.#values.of(value))
+    return replaceSpans(text, spans, (value, span) => {
+      const quote = quoteForNumber(text, span)
+      return quote + (this.#known.replacementOf(value) ?? this.#values.of(value)) + quote
+    })
   }
 
   #secretValue(text: string, key: string): string {
@@ -193,10 +193,18 @@ export class Redactor {
 /** A shell's variable, or the header of a block in YAML. */
 const isSyntax = (value: string): boolean => /^(?:\$[a-z_]+|[|>][-+]?)$/.test(value)
 
-/** In a program's source, a value outside quotes is an expression. */
-function isQuoted(source: string, at: number): boolean {
-  const line = source.slice(source.lastIndexOf('\n', at) + 1, at)
-  return source.startsWith('-----BEGIN', at) || /["'`]/.test(line.replace(/"[^"]*"|'[^']*'|`[^`]*`/g, ''))
+const lineBefore = (text: string, at: number): string => text.slice(text.lastIndexOf('\n', at) + 1, at)
+
+/** In a program's source, what is assigned outside quotes is an expression, unless it is a key or a number of JSON. */
+function isExpression(source: string, span: Span): boolean {
+  if (source.startsWith('-----BEGIN', span[0]) || quoteForNumber(source, span)) return false
+  return /^[^"'`]*(?:=|: ) *$/.test(lineBefore(source, span[0]).replace(/"[^"]*"|'[^']*'|`[^`]*`/g, ''))
+}
+
+/** Returns the quote of a number's key, because a word in place of a number of JSON needs quotes too. Otherwise ''. */
+function quoteForNumber(text: string, [start, end]: Span): string {
+  if (!/^\d+$/.test(text.slice(start, end))) return ''
+  return /(\\?["']): *$/.exec(lineBefore(text, start))?.[1] ?? ''
 }
 
 function withoutCopies<T extends Manifest>(object: T): Redacted<T> {

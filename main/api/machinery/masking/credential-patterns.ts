@@ -47,17 +47,30 @@ export function spansInLogin(login: string): Span[] {
   ]
 }
 
-/** Each pattern has a group `value`. `find` gives the credentials within it. */
-type Rule = readonly [pattern: RegExp, find: (value: string, groups: Readonly<Record<string, string>>) => Span[]]
+/** Each pattern has a group `value`. `find` gives the credentials within it. `files` limits it to some file names. */
+interface Rule {
+  readonly pattern: RegExp
+  readonly find: (value: string, groups: Readonly<Record<string, string>>) => Span[]
+  readonly files?: RegExp
+}
 
 const whole = (value: string, isFound = true): Span[] => (isFound ? [[0, value.length]] : [])
-const rule = (source: string, find: Rule[1], flags = ''): Rule => [new RegExp(source, `dgm${flags}`), find]
+const rule = (source: string, find: Rule['find'], flags = ''): Rule => ({
+  pattern: new RegExp(source, `dgm${flags}`),
+  find,
+})
+/** Makes a rule for a syntax that leaves no doubt about the value. Its group `name`, if any, must name a credential. */
+const setting = (source: string, files?: RegExp): Rule => ({
+  ...rule(source, (text, { name }) => whole(text, (!name || namesCredential(name)) && isLiteral(text)), 'i'),
+  files,
+})
 
 const name = String.raw`(?<![\w.-])(?<name>[\w.-]{2,80})`
 /** Without the punctuation of a sentence after it. */
 const bare = String.raw`[^\s"'\x60“”\\;&]*[^\s"'\x60“”\\;&.,:)\]}]`
 /** A quoted value may have been cut before its closing quote. */
 const value = String.raw`(?<quote>\\?["'])?(?<value>(?<=\\")[^"\\\n]+|(?<=")(?:\\.|[^"\\\n])+|(?<=')[^'\n]+|(?<!["'])${bare})`
+const quoted = String.raw`(?<quote>["'])(?<value>[^\s"']{1,200})\k<quote>`
 const headerValue = String.raw`(?<value>(?:(?:${schemes}) +)?${bare})`
 
 const rules: readonly Rule[] = [
@@ -96,6 +109,8 @@ const rules: readonly Rule[] = [
   rule(String.raw`["']${name}\\?["']: ?(?=\\?["'])${value}`, (text, { name = '' }) =>
     whole(text, isCredential(name, text, name !== 'key')),
   ),
+  // A number in JSON. A shorter one is a count, as in `"pass": 12`.
+  setting(String.raw`["']${name}\\?["']: *(?<value>\d{3,})(?![\w.])`),
   // A line of YAML, or of a server's settings.
   rule(String.raw`^[ \t>-]*${name}(?:: | = )(?=(?:\S+|"[^"\n]*"|'[^'\n]*')\r?$)${value}`, (text, { name = '' }) =>
     whole(text, isCredential(name, text)),
@@ -111,6 +126,31 @@ const rules: readonly Rule[] = [
     whole(text, isLiteral(text)),
   ),
   rule(String.raw`\b(?:requirepass|masterauth) +${value}`, (text) => whole(text, isLiteral(text) && looksRandom(text))),
+  setting(String.raw`\b(?:identified with \w+ by|(?:encrypted|login) password) +'(?<value>[^'\n]+)'`),
+  // A block scalar of YAML.
+  setting(
+    String.raw`^(?<indent> *)${name}: +[|>][-+]?\r?\n(?<margin>\k<indent> +)(?<value>\S.*(?:\r?\n\k<margin>.*)*)`,
+  ),
+  // A variable's default, in a shell, in Spring and in source code. `${NAME:0:4}` is a substring.
+  setting(String.raw`\$\{${name}:(?![?+]|\d\d?[:}])[-=]?(?<value>[^-=\s}$][^\s}$]{0,200})\}`),
+  setting(String.raw`(?:\bdefine|env|environ\.get|ENV\.fetch)\( *["']${name}["'], *${quoted}`),
+  setting(String.raw`env(?:\.|[[(]["'])(?<name>[\w.-]{2,80})(?:["'][\])])? *(?:\|\||\?\?|\?:|or) *${quoted}`),
+  // A field in PHP, Ruby or JavaScript.
+  setting(String.raw`["']${name}["'] *=> *${quoted}`),
+  setting(String.raw`[{,]\s{0,80}${name}: *${quoted}`),
+  // XML.
+  setting(String.raw`<${name}>(?<value>[^\s<]{1,200})</`),
+  setting(String.raw`\b(?:name|key)="${name}"\s+value=${quoted}`),
+  // A hash of htpasswd or crypt lets a reader test guesses.
+  setting(String.raw`(?<value>\$(?:2[aby]|apr1|[56])\$[\w./$]{20,})`),
+  setting(String.raw`\bhooks\.slack\.com/services/(?<value>[\w/]+)`),
+  // A directive and its one argument. Those of nginx end in a semicolon, and name upstreams.
+  setting(String.raw`^[ \t]*${name}[ \t]+["']?(?<value>[^\s"';{=]+)["']?[ \t]*$`, /\.(?:conf|cfg)$|netrc$/),
+  setting(String.raw`\blogin +\S+ +password +(?<value>\S+)`, /netrc$/),
+  setting(String.raw`^[ \t]*stats auth +[^\s:]+:(?<value>\S+)`, /\.cfg$/),
+  setting(String.raw`^user [^>\n]*>(?<value>\S+)`, /\.(?:acl|conf)$/),
+  setting(String.raw`^(?:[^:\n]*:){4}(?<value>.+)`, /pgpass/),
+  setting(String.raw`^"[^"\n]*" +"(?<value>[^"\n]+)"`, /^userlist\.txt$/),
 ]
 
 const assignedName = new RegExp(`${name}=`, 'g')
@@ -130,10 +170,11 @@ function spansInAssignments(text: string): Span[] {
   })
 }
 
-/** The spans may overlap. */
-export function spansByPattern(text: string): Span[] {
+/** The spans may overlap. `file` is the name of the entry or variable that holds the text. */
+export function spansByPattern(text: string, file = ''): Span[] {
   const spans = spansInAssignments(text)
-  for (const [pattern, find] of rules) {
+  for (const { pattern, find, files } of rules) {
+    if (files && !files.test(file)) continue
     // `matchAll` would copy the pattern for each of the many short texts.
     pattern.lastIndex = 0
     for (let match = pattern.exec(text); match; match = pattern.exec(text))

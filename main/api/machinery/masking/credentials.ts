@@ -115,9 +115,10 @@ function spansInExecQuery(text: string): Span[] {
 /** Most strings of a view are names, which need no closer look. */
 const plainName = /^(?!eyJ|glpat-|xox)[A-Za-z\d/-]*$/
 
-export function spansIn(text: string): Span[] {
+/** `file` is the name of the entry or variable that holds the text. */
+export function spansIn(text: string, file?: string): Span[] {
   if (plainName.test(text)) return []
-  const spans = [...spansByPattern(text), ...spansInExecQuery(text)]
+  const spans = [...spansByPattern(text, file), ...spansInExecQuery(text)]
   if (!text.includes(' -') && !/-cli |@/.test(text)) return spans
   for (const { 0: line, index } of text.matchAll(command)) {
     const words = [...line.matchAll(quotedWord)].map(({ 0: raw, index: at }) =>
@@ -130,7 +131,11 @@ export function spansIn(text: string): Span[] {
 }
 
 /** Replaces parts of a text. Those that touch or overlap count as one. */
-export function replaceSpans(text: string, spans: readonly Span[], replace: (value: string) => string): string {
+export function replaceSpans(
+  text: string,
+  spans: readonly Span[],
+  replace: (value: string, span: Span) => string,
+): string {
   const merged: [start: number, end: number][] = []
   for (const [start, end] of spans.toSorted((a, b) => a[0] - b[0])) {
     const last = merged.at(-1)
@@ -140,7 +145,7 @@ export function replaceSpans(text: string, spans: readonly Span[], replace: (val
   let result = ''
   let copied = 0
   for (const [start, end] of merged) {
-    result += text.slice(copied, start) + replace(text.slice(start, end))
+    result += text.slice(copied, start) + replace(text.slice(start, end), [start, end])
     copied = end
   }
   return result + text.slice(copied)
