@@ -261,3 +261,33 @@ test('a network disk survives a kill, since its PersistentVolume does', async ()
   expect(disksOf(reopened)).toEqual(disksOf(lab))
   await reopened.close()
 })
+
+test("the hostpath driver's volume survives a kill, since its PersistentVolume does", async () => {
+  const lab = await open()
+  const mounts = 'volumeMounts: [{ name: csi, mountPath: /csi }]'
+  const objects = `{ apiVersion: v1, kind: Pod, metadata: { name: driver }, spec: {
+  volumes: [{ name: csi, hostPath: { path: /srv } }],
+  containers: [
+    { name: driver, image: 'registry.k8s.io/sig-storage/hostpathplugin:v1.17.1', ${mounts},
+      args: [--nodeid=controlplane, --statedir=/csi/data, --enable-topology=false] },
+    { name: provisioner, image: 'registry.k8s.io/sig-storage/csi-provisioner:v6.1.1', ${mounts},
+      args: [--csi-address=/csi/csi.sock] } ] } }
+---
+{ apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: { name: host }, provisioner: hostpath.csi.k8s.io }
+---
+{ apiVersion: v1, kind: PersistentVolumeClaim, metadata: { name: data },
+  spec: { storageClassName: host, accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } } }`
+  const binding =
+    'kubectl create clusterrolebinding driver --clusterrole=cluster-admin --serviceaccount=default:default'
+  expect((await lab.run(`${binding}\n${apply(objects)}`)).exitCode).toBe(0)
+  const entriesOf = ({ lab }: Awaited<ReturnType<typeof open>>): string[] => {
+    const { files } = lab.cluster.nodes.get('controlplane')!.host
+    return files.exists('/srv/data') ? files.list('/srv/data').toSorted() : []
+  }
+  await lab.respond()
+  await lab.lab.until(() => entriesOf(lab).length > 0)
+  await lab.respond()
+  const reopened = await lab.kill(false)
+  expect(entriesOf(reopened)).toEqual(entriesOf(lab))
+  await reopened.close()
+})

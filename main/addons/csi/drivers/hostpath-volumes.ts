@@ -1,7 +1,9 @@
 import { RpcError, type ContentSource } from '../../../api/contracts/csi.ts'
+import type { Machine } from '../../../kernel/machine.ts'
 import { BlockInode } from '../../../node/runtime/files/inode.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { copyOf } from '../../../node/runtime/network-disks.ts'
+import { runtimeState } from '../../../node/runtime/state.ts'
 
 export interface HostPathVolume {
   readonly volName: string
@@ -38,12 +40,14 @@ interface State {
  */
 export class HostPathVolumes {
   readonly #context: ProcessContext
+  readonly #machine: Machine
   readonly #directory: string
   readonly #volumes = new Map<string, HostPathVolume>()
   readonly #snapshots = new Map<string, HostPathSnapshot>()
 
-  constructor(context: ProcessContext, directory: string) {
+  constructor(context: ProcessContext, machine: Machine, directory: string) {
     this.#context = context
+    this.#machine = machine
     this.#directory = directory
     const { files } = context
     if (!files.exists(directory)) files.makeDirectory(directory, { parents: true })
@@ -150,5 +154,7 @@ export class HostPathVolumes {
   #save(): void {
     const state: State = { volumes: this.list(), snapshots: this.snapshots() }
     this.#context.files.write(this.#stateFile, `${JSON.stringify(state)}\n`, { mode: 0o600 })
+    // The API records the driver's answer next, and a crash must not leave a PersistentVolume without its directory.
+    runtimeState(this.#machine).kept.markEdited()
   }
 }
