@@ -1,6 +1,8 @@
 import { app, dialog, type BrowserWindow } from 'electron'
 import { once } from 'node:events'
+import { hasUnsavedWork } from '../../preload/contract/lessons.ts'
 import { endProgramsText } from '../../preload/contract/terminal.ts'
+import { lessonOf } from '../lab/lessons/services.ts'
 import { Lab } from '../lab/lifecycle/lab.ts'
 import type { OpenLab } from '../lab/open-lab.ts'
 import { releaseAllLocks } from '../lab/store/lock.ts'
@@ -12,7 +14,7 @@ const pageCloseMsMax = 3_000
 /** After five seconds, Windows takes the app for hung. */
 const sessionEndMsMax = 4_000
 
-/** Holds every quit until the user has agreed to end their programs, the lab is on disk and its terminals have exited. */
+/** Holds every quit until the user has agreed to what it ends, the lab is on disk and its terminals have exited. */
 export class Quitting {
   #phase: 'running' | 'asking' | 'closing' | 'closed' = 'running'
   #window: BrowserWindow | undefined
@@ -63,15 +65,15 @@ export class Quitting {
   }
 
   async #ask(): Promise<boolean> {
-    const programs = await this.#open.hostPrograms()
+    const losses = await this.#losses()
     const window = this.#window
-    if (programs.length === 0 || !window || window.isDestroyed()) return true
+    if (losses.length === 0 || !window || window.isDestroyed()) return true
     if (window.isMinimized()) window.restore()
     const { response } = await dialog.showMessageBox(window, {
       type: 'warning',
       title: 'Quit Orrery?',
       message: 'Quit Orrery?',
-      detail: endProgramsText(programs),
+      detail: losses.join('\n\n'),
       buttons: ['Cancel', 'Quit'],
       defaultId: 0,
       cancelId: 0,
@@ -79,6 +81,14 @@ export class Quitting {
       signal: this.#question.signal,
     })
     return response === 1
+  }
+
+  async #losses(): Promise<string[]> {
+    const programs = await this.#open.hostPrograms()
+    const losses = programs.length > 0 ? [endProgramsText(programs)] : []
+    if (hasUnsavedWork(lessonOf(this.#open.services)))
+      losses.push('The open lesson is not saved, so quitting deletes its cluster with your work in it.')
+    return losses
   }
 
   #close(): void {

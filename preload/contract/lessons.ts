@@ -180,6 +180,11 @@ export function hidesDiagnosis(lesson: LessonState | null | undefined): boolean 
   return (kind !== 'tour' || page.hideDiagnosis === true) && !opensDiagnosis
 }
 
+/** Whether leaving the lesson deletes unfinished work. A demonstration only shows the answer to a question. */
+export function hasUnsavedWork(lesson: LessonState | null | undefined): boolean {
+  return lesson?.phase === 'ready' && lesson.presentation !== 'demonstration' && !lesson.completed && !lesson.saved
+}
+
 /** Whether the open page waits for the learner's prediction. */
 export function awaitsPrediction(lesson: LessonState | null | undefined): boolean {
   const prediction = lesson?.page.prediction

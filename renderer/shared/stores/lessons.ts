@@ -2,7 +2,7 @@ import { defineStore } from 'pinia'
 import { computed, ref, watch } from 'vue'
 import type { ReviewPlace } from '../../../preload/contract/exam.ts'
 import type { LessonSummary } from '../../../preload/contract/lesson-summary.ts'
-import { awaitsPrediction, hidesDiagnosis } from '../../../preload/contract/lessons.ts'
+import { awaitsPrediction, hasUnsavedWork, hidesDiagnosis } from '../../../preload/contract/lessons.ts'
 import type { SavedLesson } from '../../../preload/contract/study.ts'
 import { useCards } from './cards.ts'
 import { askFirst, waysBack } from './confirmation.ts'
@@ -85,8 +85,7 @@ export const useLesson = defineStore('lesson', () => {
       text: 'This lesson is not saved, so leaving deletes its cluster with your work in it.',
       wayBack: waysBack.none,
     }
-    const losesWork = state.value?.phase === 'ready' && !state.value.completed && !state.value.saved
-    if (!losesWork || (await askFirst(question))) await close()
+    if (!hasUnsavedWork(state.value) || (await askFirst(question))) await close()
   }
 
   return {

@@ -242,10 +242,16 @@ describe.runIf(hasDesktop)('what cannot be undone survives a double click, and i
     })
   })
 
-  test('Leave a lesson that is not stored', async () => {
+  test('Quit during a lesson that is not stored, and leave it', async () => {
     await openFromPalette('Be the scheduler')
     await lessonPanel().getByText('This attempt cannot be saved').waitFor()
     await run('kubectl create configmap learned')
+    await app.closeWindow()
+    expect(await app.answerMessageBox('Cancel')).toMatchObject({
+      message: 'Quit Orrery?',
+      detail: expect.stringContaining('The open lesson is not saved'),
+    })
+    await app.display.focus(await app.window())
     await tryFinal({
       reach: here('Leave the lesson'),
       title: 'Leave the lesson?',
