@@ -12,9 +12,7 @@ const toasts = useToasts()
 const addressOf = ({ protocol, port }: HostPort): string =>
   protocol === 'udp' ? `udp://127.0.0.1:${port}` : `http://127.0.0.1:${port}/`
 
-function open({ detail }: MouseEvent, id: string): void {
-  // The rows move when one opens, so a second click could open another port.
-  if (detail > 1) return
+function open(id: string): void {
   call('forward.open', { id }).catch((error: unknown) => toasts.failure('The port did not open', error))
 }
 </script>
@@ -34,7 +32,7 @@ function open({ detail }: MouseEvent, id: string): void {
           Port {{ each.wanted }} is not available on this computer.
         </span>
       </p>
-      <button v-if="!each.port" class="button" :aria-label="`Open ${each.what}`" @click="open($event, each.id)">
+      <button v-if="!each.port" class="button" :aria-label="`Open ${each.what}`" @click="open(each.id)">
         Open port
       </button>
     </li>

@@ -2,6 +2,7 @@
  * The WebAssembly that `quickjs.ts` adds to QuickJS. It depends on the package's exact version: on the layout of a C
  * structure, and on the numbers of two functions.
  */
+import { joinBytes } from '../../../kernel/bytes.ts'
 
 /** The offsets of `JSRuntime.malloc_state` and `malloc_gc_threshold`. The runtime starts with its `js_malloc`. */
 const stateOffset = 16
@@ -103,7 +104,7 @@ export function patched(binary: Uint8Array): Uint8Array {
   const between = binary.subarray(headEnd, at)
   const codeEnd = number() + at
   const calls = hookCalls(hookIndex)
-  const code: ArrayLike<number>[] = []
+  const code: Uint8Array[] = []
   let copied = at
   for (let index = importedFunctions, count = number(); count > 0; index++, count--) {
     const sizeAt = at
@@ -114,22 +115,15 @@ export function patched(binary: Uint8Array): Uint8Array {
       for (let locals = number(); locals > 0; locals--, at++) number()
       code.push(
         binary.subarray(copied, sizeAt),
-        leb128(bodyEnd - bodyAt + added.length),
+        Uint8Array.from(leb128(bodyEnd - bodyAt + added.length)),
         binary.subarray(bodyAt, at),
-        added,
+        Uint8Array.from(added),
       )
       copied = at
     }
     at = bodyEnd
   }
-  code.push(binary.subarray(copied, codeEnd))
-  return joined([head, between, leb128(lengthOf(code)), ...code, binary.subarray(codeEnd)])
-}
-
-const lengthOf = (parts: readonly ArrayLike<number>[]): number => parts.reduce((sum, { length }) => sum + length, 0)
-
-function joined(parts: readonly ArrayLike<number>[]): Uint8Array {
-  const result = new Uint8Array(lengthOf(parts))
-  parts.reduce((at, part) => (result.set(part, at), at + part.length), 0)
-  return result
+  const bodies = joinBytes([...code, binary.subarray(copied, codeEnd)])
+  const size = Uint8Array.from(leb128(bodies.length))
+  return joinBytes([Uint8Array.from(head), between, size, bodies, binary.subarray(codeEnd)])
 }
