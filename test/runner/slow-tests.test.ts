@@ -41,7 +41,10 @@ test('each row names a folder and tests that exist', () => {
 })
 
 test('no share leaves a change less than a fifth of the time', () => {
-  const shares = Array.from({ length: shareCount }, (_, turn) => selectSlowTests([], turn, project).chosen)
+  const shares = Array.from(
+    { length: shareCount },
+    (_, turn) => selectSlowTests([], turn, { ...project, sources: new Map() }).chosen,
+  )
   expect(Math.max(...shares.map(secondsOf))).toBeLessThan(budgetSeconds * 0.8)
 })
 
