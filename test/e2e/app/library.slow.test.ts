@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, onTestFinished, test } from 'vitest'
 import { realKubectl } from '../../parity/real-tools.ts'
+import { has } from '../../support/host.ts'
 import { root, run, type CommandOutcome } from '../support/lab-process.ts'
 
 /** Runs a script that has a started `lab`, and lists what it leaves in the temporary folder. */
@@ -171,7 +172,7 @@ test('assumed() lists a placeholder, which is no problem', async () => {
   ])
 })
 
-test.each([
+test.runIf(has('linux-x64')).each([
   [false, 'someone else could know it'],
   [true, 'system:bootstrap:abcdef'],
 ])('with trust: %s, the port answers a typed token with "%s"', async (trust, answer) => {

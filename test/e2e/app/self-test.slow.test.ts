@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { plan, type CheckName } from '../../../main/lab/self-test/plan.ts'
+import { has } from '../../support/host.ts'
 import { hasDesktop, launchApp } from '../support/desktop-app.ts'
 import { orrery, root, run } from '../support/lab-process.ts'
 import { runtimePackages } from '../support/runtime-packages.ts'
@@ -76,7 +77,7 @@ class Installation {
   }
 }
 
-test('damaged files fail their own lines', { timeout }, async () => {
+test.runIf(has('posix'))('damaged files fail their own lines', { timeout }, async () => {
   const installation = new Installation()
   for (const name of ['jq-wasm', '@sqlite.org', '@electric-sql/pglite'])
     installation.truncate(`node_modules/${name}`, /\.wasm$/)
@@ -93,10 +94,13 @@ test('damaged files fail their own lines', { timeout }, async () => {
   })
 })
 
-test('faults of the runtime fail their own lines, and a crash loses no other', { timeout }, async () => {
-  const installation = new Installation()
-  installation.remove('node_modules/@lydell')
-  const faults = `
+test.runIf(has('posix'))(
+  'faults of the runtime fail their own lines, and a crash loses no other',
+  { timeout },
+  async () => {
+    const installation = new Installation()
+    installation.remove('node_modules/@lydell')
+    const faults = `
     const [fs, tls, threads, zlib] = ['fs', 'tls', 'worker_threads', 'zlib'].map(require)
     const before = (object, name, change) => {
       const original = object[name]
@@ -122,23 +126,24 @@ test('faults of the runtime fail their own lines, and a crash loses no other', {
       if (error?.code === 'ERR_WORKER_OUT_OF_MEMORY') process.kill(process.pid, 'SIGKILL')
       return emit.apply(this, arguments)
     }`
-  const report = await installation.expectFailures(
-    {
-      mutualTls: /over TLSv1.2/,
-      http2: /While negotiating/,
-      exec: /expected "ORRERY", but got ""/,
-      portForward: /While (starting kubectl port-forward|requesting a page)/,
-      hostTerminal: /node-pty could not be loaded/,
-      stop: /takes no more messages/,
-      settings: /<user> may not replace <temp>.*settings.json with \(hidden\)/,
-      outOfMemory: /the process ended with SIGKILL/,
-    },
-    faults,
-  )
-  expect(report).toMatch(/SKIP {2}Ctrl-C.*needs "Host terminal"/)
-})
+    const report = await installation.expectFailures(
+      {
+        mutualTls: /over TLSv1.2/,
+        http2: /While negotiating/,
+        exec: /expected "ORRERY", but got ""/,
+        portForward: /While (starting kubectl port-forward|requesting a page)/,
+        hostTerminal: /node-pty could not be loaded/,
+        stop: /takes no more messages/,
+        settings: /<user> may not replace <temp>.*settings.json with \(hidden\)/,
+        outOfMemory: /the process ended with SIGKILL/,
+      },
+      faults,
+    )
+    expect(report).toMatch(/SKIP {2}Ctrl-C.*needs "Host terminal"/)
+  },
+)
 
-test('without a lab, the checks that need none still run', { timeout }, async () => {
+test.runIf(has('posix'))('without a lab, the checks that need none still run', { timeout }, async () => {
   const installation = new Installation()
   installation.remove('out/main/worker.cjs')
   const expected = { lab: /Cannot find module '<app>/, outOfMemory: /the worker allocated 512 MiB/ }

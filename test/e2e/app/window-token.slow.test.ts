@@ -4,6 +4,7 @@ import { delimiter, dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Page } from 'playwright-core'
 import { expect, onTestFinished, test } from 'vitest'
+import { has } from '../../support/host.ts'
 import { until } from '../../support/until.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { openView } from '../support/frame.ts'
@@ -30,7 +31,7 @@ async function expectWorking(page: Page, view: Parameters<typeof openView>[1]): 
   await page.getByRole('main').getByText('controlplane').first().waitFor()
 }
 
-test.runIf(process.platform === 'linux')('the token reaches the browser in a private file, and no cookie', async () => {
+test.runIf(has('linux'))('the token reaches the browser in a private file, and no cookie', async () => {
   const [first, second, browser] = [await serve(), await serve(), await launchBrowser()]
   onTestFinished(() => browser.close())
   const token = new URL(first.lab.facts.window!).searchParams.get('token')!
@@ -57,7 +58,7 @@ test.runIf(process.platform === 'linux')('the token reaches the browser in a pri
   expect([await context.cookies(), failures]).toEqual([[], []])
 })
 
-test.runIf(process.platform === 'linux')('a file that no browser opened is removed when the lab stops', async () => {
+test.runIf(has('linux'))('a file that no browser opened is removed when the lab stops', async () => {
   const { lab, opened } = await serve()
   expect(readFileSync(opened, 'utf8')).toContain(lab.facts.window)
   await lab.stop()

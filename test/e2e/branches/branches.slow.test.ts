@@ -1,10 +1,11 @@
 import { existsSync } from 'node:fs'
 import type { Browser, Page } from 'playwright-core'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect } from 'vitest'
 import type { BranchState } from '../../../preload/contract/branch.ts'
 import type { Bridge } from '../../../preload/contract/bridge.ts'
 import { realKubectl } from '../../parity/real-tools.ts'
 import { runInSequence } from '../../support/sequence.ts'
+import { testThatNeeds } from '../../support/test-that-needs.ts'
 import { until } from '../../support/until.ts'
 import { expectAccessible } from '../support/accessibility.ts'
 import { button, playBranchStory, region, runInPalette } from './branch-story.ts'
@@ -12,6 +13,8 @@ import { connectBridge } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { run, startLab, type LabProcess } from '../support/lab-process.ts'
 import { chooseForBranch, openTimeline, shownSide } from '../support/frame.ts'
+
+const test = testThatNeeds('linux-x64')
 
 let lab: LabProcess
 let browser: Browser

@@ -1,10 +1,13 @@
 import type { Browser, Page } from 'playwright-core'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect } from 'vitest'
+import { testThatNeeds } from '../../support/test-that-needs.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { expectAccessible } from '../support/accessibility.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { orrery, startLab, type LabProcess } from '../support/lab-process.ts'
 import { openTimeline } from '../support/frame.ts'
+
+const test = testThatNeeds('control-shortcuts')
 
 let lab: LabProcess
 let browser: Browser

@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { has } from '../../support/host.ts'
 import { runInSequence } from '../../support/sequence.ts'
 import { until } from '../../support/until.ts'
 import { root, run, startLab, type CommandOutcome, type LabProcess } from '../support/lab-process.ts'
@@ -10,7 +11,7 @@ runInSequence()
  * Runs a walkthrough of common kubectl commands and manifests, in a shell with the terminal's environment.
  * test/parity compares the same manifests with the real kubectl.
  */
-describe('a kubectl walkthrough', () => {
+describe.runIf(has('posix', 'bash', 'grep'))('a kubectl walkthrough', () => {
   let lab: LabProcess
   beforeAll(async () => {
     lab = await startLab(['--headless', '--lab', 'text', '--speed', '5'])

@@ -2,10 +2,13 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import mysql from 'mysql2/promise'
 import pg from 'pg'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect } from 'vitest'
 import { realKubectl } from '../../parity/real-tools.ts'
+import { testThatNeeds } from '../../support/test-that-needs.ts'
 import { until } from '../../support/until.ts'
 import { run, startLab, type LabProcess } from '../support/lab-process.ts'
+
+const test = testThatNeeds('linux-x64')
 
 /** Unmodified client drivers against databases in a lab. */
 describe('databases for clients on the host', { timeout: 120_000 }, () => {

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, vi } from 'vitest'
 import type { DownloadsState } from '../../../preload/contract/downloads.ts'
 import {
   allowing,
@@ -9,8 +9,11 @@ import {
   type WebhookServer,
 } from '../../../main/control-plane/apiserver/testing/webhook-server.node.ts'
 import { realKubectl } from '../../parity/real-tools.ts'
+import { testThatNeeds } from '../../support/test-that-needs.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { run, startLab, type LabProcess } from '../support/lab-process.ts'
+
+const test = testThatNeeds('linux-x64')
 
 vi.setConfig({ testTimeout: 180_000, hookTimeout: 180_000 })
 

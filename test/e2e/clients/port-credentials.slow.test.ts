@@ -6,13 +6,14 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { gunzipSync } from 'node:zlib'
-import { afterAll, afterEach, expect, test, vi } from 'vitest'
+import { afterAll, afterEach, expect, vi } from 'vitest'
 import { ExamStore } from '../../../main/lab/lessons/exam/store.ts'
 import { fixturePlan } from '../../../main/lab/lessons/exam/testing/fixtures.ts'
 import { LabStore } from '../../../main/lab/store/lab-store.ts'
 import type { Bridge } from '../../../preload/contract/bridge.ts'
 import type { LabState } from '../../../preload/contract/lab.ts'
 import { runInSequence } from '../../support/sequence.ts'
+import { testThatNeeds } from '../../support/test-that-needs.ts'
 import { examPhase, ExamTerminal } from '../lessons/exam-client.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { orrery, root, startLab, type LabProcess } from '../support/lab-process.ts'
@@ -26,6 +27,8 @@ import {
   trustedPort,
   tryCredentials,
 } from './cluster-credentials.ts'
+
+const test = testThatNeeds('linux-x64', 'openssl', 'tar')
 
 vi.setConfig({ testTimeout: 300_000 })
 const home = mkdtempSync(join(tmpdir(), 'orrery-port-'))

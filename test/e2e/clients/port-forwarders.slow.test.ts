@@ -4,11 +4,14 @@ import { createSocket } from 'node:dgram'
 import { writeFileSync } from 'node:fs'
 import { request } from 'node:https'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect } from 'vitest'
 import { createPki } from '../../../main/control-plane/apiserver/pki/pki.node.ts'
 import { realKubectl } from '../../parity/real-tools.ts'
+import { testThatNeeds } from '../../support/test-that-needs.ts'
 import { until } from '../../support/until.ts'
 import { root, run, startLab, type LabProcess } from '../support/lab-process.ts'
+
+const test = testThatNeeds('linux-x64')
 
 /** Sends an HTTPS request with this server name to a host port. Returns the certificate's subject and the response. */
 function httpsGet(port: number, servername: string, ca?: string): Promise<string> {

@@ -3,11 +3,14 @@ import { createServer, type AddressInfo } from 'node:net'
 import { once } from 'node:events'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, afterEach, expect, test, vi } from 'vitest'
+import { afterAll, afterEach, expect, vi } from 'vitest'
 import type { HostPort } from '../../../preload/contract/port-forward.ts'
 import { realKubectl } from '../../parity/real-tools.ts'
+import { testThatNeeds } from '../../support/test-that-needs.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { orrery, run, startLab, type LabProcess } from '../support/lab-process.ts'
+
+const test = testThatNeeds('linux-x64')
 
 vi.setConfig({ testTimeout: 300_000 })
 const home = mkdtempSync(join(tmpdir(), 'orrery-port-trust-'))

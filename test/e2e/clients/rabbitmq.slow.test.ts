@@ -1,9 +1,12 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect } from 'vitest'
 import { realKubectl } from '../../parity/real-tools.ts'
+import { testThatNeeds } from '../../support/test-that-needs.ts'
 import { until } from '../../support/until.ts'
 import { run, startLab, type LabProcess } from '../support/lab-process.ts'
+
+const test = testThatNeeds('linux-x64')
 
 /** The subset of amqplib that this test uses. */
 interface Amqplib {

@@ -1,4 +1,4 @@
-import { execFileSync, spawn, spawnSync } from 'node:child_process'
+import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:https'
@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Server, ServerCredentials } from '@grpc/grpc-js'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { has } from '../../support/host.ts'
 import { until } from '../../support/until.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { electron } from '../support/electron-process.ts'
@@ -17,7 +18,7 @@ const at = (name: string): string => join(folder, name)
 afterAll(() => rmSync(folder, { recursive: true }))
 
 const keys = { ed25519: ['ed25519'], p521: ['ec', '-pkeyopt', 'ec_paramgen_curve:P-521'] }
-const canRun = electron !== undefined && spawnSync('openssl', ['version']).status === 0
+const canRun = electron !== undefined && has('linux', 'openssl')
 
 describe.runIf(canRun).each(Object.entries(keys))('in Electron as Node, a peer with an %s key', (name, keyType) => {
   const [certificate, key] = [at(`${name}.crt`), at(`${name}.key`)]

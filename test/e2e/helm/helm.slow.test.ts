@@ -1,10 +1,13 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect } from 'vitest'
 import { realHelm, realKubectl } from '../../parity/real-tools.ts'
 import { runInSequence } from '../../support/sequence.ts'
+import { testThatNeeds } from '../../support/test-that-needs.ts'
 import { run, startLab, type CommandOutcome, type LabProcess } from '../support/lab-process.ts'
+
+const test = testThatNeeds('linux-x64')
 
 runInSequence()
 

@@ -5,10 +5,13 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createHash } from 'node:crypto'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect } from 'vitest'
 import { runRealHelm } from '../../parity/helm-pair.ts'
 import { realHelm } from '../../parity/real-tools.ts'
+import { testThatNeeds } from '../../support/test-that-needs.ts'
 import { orrery, run, startLab, type LabProcess } from '../support/lab-process.ts'
+
+const test = testThatNeeds('linux-x64')
 
 const folder = mkdtempSync(join(tmpdir(), 'orrery-node-helm-'))
 const served = new Map<string, string | Buffer>()

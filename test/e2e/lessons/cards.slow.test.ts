@@ -2,12 +2,15 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect } from 'vitest'
 import type { CardProgress } from '../../../main/lab/lessons/cards/progress-file.ts'
 import { runInSequence } from '../../support/sequence.ts'
+import { testThatNeeds } from '../../support/test-that-needs.ts'
 import { axeViolations } from '../support/accessibility.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { root, startLab, type LabProcess } from '../support/lab-process.ts'
+
+const test = testThatNeeds('control-shortcuts')
 
 const home = mkdtempSync(join(tmpdir(), 'orrery-cards-'))
 const progressPath = join(home, 'card-progress.json')

@@ -4,14 +4,17 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parse } from 'csv-parse/sync'
 import type { Browser, Page } from 'playwright-core'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect } from 'vitest'
 import { ExamStore } from '../../../main/lab/lessons/exam/store.ts'
 import { fixturePlan } from '../../../main/lab/lessons/exam/testing/fixtures.ts'
 import { runInSequence } from '../../support/sequence.ts'
+import { testThatNeeds } from '../../support/test-that-needs.ts'
 import { axeViolations, outsideTerminal } from '../support/accessibility.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { examPage } from './exam-page.ts'
 import { orrery, startLab, type LabProcess } from '../support/lab-process.ts'
+
+const test = testThatNeeds('control-shortcuts')
 
 const home = mkdtempSync(join(tmpdir(), 'orrery-exam-'))
 const store = new ExamStore(home)

@@ -64,7 +64,7 @@ const withheld = 'The explanation follows your prediction.'
 
 test("the palette takes a question in the user's own words", async () => {
   const best = /What are port, targetPort/
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.getByRole('combobox', { name: 'Search' }).fill('what does target port mean')
   await page.getByRole('option', { name: best, selected: true }).waitFor()
   expect(await axeViolations(page, '.palette-sheet', {})).toEqual([])

@@ -1,16 +1,19 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, expect, vi } from 'vitest'
 import type { Transport } from '../../../main/lab/downloads/transport.ts'
 import { labOptionsOf, parseServeFlags, type ServeFlags } from '../../../main/lab/flags.ts'
 import { openLab } from '../../../main/lab/open-lab.ts'
 import { startWindowServer } from '../../../main/server/window-server.ts'
 import { copy, nginxSteps, TestRegistry } from '../../support/image-registry.ts'
 import { runInSequence } from '../../support/sequence.ts'
+import { testThatNeeds } from '../../support/test-that-needs.ts'
 import { expectAccessible } from '../support/accessibility.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { orrery, root, startLab } from '../support/lab-process.ts'
+
+const test = testThatNeeds('docker-registry', 'umoci')
 
 let registry: TestRegistry
 let home: string

@@ -1,14 +1,17 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser, Locator, Page } from 'playwright-core'
-import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect } from 'vitest'
 import { DraftFiles } from '../../../main/lab/drafts/draft-files.ts'
 import type { Bridge } from '../../../preload/contract/bridge.ts'
 import { runInSequence } from '../../support/sequence.ts'
+import { testThatNeeds } from '../../support/test-that-needs.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { expectAccessible } from '../support/accessibility.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { startLab, type LabProcess } from '../support/lab-process.ts'
+
+const test = testThatNeeds('control-shortcuts')
 
 let lab: LabProcess
 let bridge: Bridge

@@ -2,10 +2,12 @@ import { execFile } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, relative } from 'node:path'
-import { afterAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { afterAll, beforeEach, describe, expect, onTestFinished, vi } from 'vitest'
 import { readLoginShell } from '../../../main/lab/host/login-environment.ts'
 import { RemoteCluster } from '../../../main/lab/remote/client/remote-cluster.ts'
 import { realKubectl } from '../../parity/real-tools.ts'
+import { has } from '../../support/host.ts'
+import { testThatNeeds } from '../../support/test-that-needs.ts'
 import {
   execCredential,
   issue,
@@ -15,6 +17,8 @@ import {
   mockSocksProxy,
   pluginUser,
 } from '../support/mock-cluster.ts'
+
+const test = testThatNeeds('linux-x64')
 
 // The real kubectl and Orrery's connection get the same kubeconfig and variables, and must agree.
 
@@ -148,11 +152,12 @@ describe('proxies', () => {
 
 describe('credential plugins', () => {
   const posix = 'export PATH="$HOME/sdk/bin:$PATH" KUBECONFIG="$HOME/config"; echo Welcome'
-  test.each([
+  test.for([
     ['bash', '.bash_profile', posix],
     ['zsh', '.zshrc', posix],
     ['fish', '.config/fish/config.fish', 'set -gx PATH ~/sdk/bin $PATH; set -gx KUBECONFIG ~/config; echo Welcome'],
-  ])('PATH and KUBECONFIG are set only in the start-up file of %s', async (shell, file, profile) => {
+  ])('PATH and KUBECONFIG are set only in the start-up file of %s', async ([shell, file, profile], { skip }) => {
+    skip(!has(`/usr/bin/${shell}`))
     // Like GKE's plugin, this one runs another program by its bare name.
     save('sdk/bin/auth-plugin', '#!/bin/sh\nexec cloud-cli\n')
     save('sdk/bin/cloud-cli', `#!/bin/sh\necho '${execCredential}'\n`)

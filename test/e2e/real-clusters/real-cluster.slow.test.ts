@@ -3,16 +3,19 @@ import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Browser } from 'playwright-core'
-import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, vi } from 'vitest'
 import { parse } from 'yaml'
 import type { Deployment, Pod } from '../../../main/api/generated/types.ts'
 import { loggedPaths } from '../../../renderer/shared/api/watch-log.ts'
 import { startRealControlPlane, type RealControlPlane } from '../../support/real-control-plane.ts'
+import { testThatNeeds } from '../../support/test-that-needs.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { isolated, openWindow } from './connect-window.ts'
 import { ask, inspect, lifeRows } from '../objects/inspector-page.ts'
 import { orrery, root, startLab } from '../support/lab-process.ts'
 import { chooseFromMenu } from '../support/frame.ts'
+
+const test = testThatNeeds('etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager')
 
 vi.setConfig({ testTimeout: 300_000 })
 const home = mkdtempSync(join(tmpdir(), 'orrery-connect-'))

@@ -1,6 +1,7 @@
 import type { Page } from 'playwright-core'
 import { beforeAll, describe, expect, test } from 'vitest'
 import type { Bridge } from '../../../preload/contract/bridge.ts'
+import { has } from '../../support/host.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { lacks } from './support/browsers.ts'
 import { newProfile } from './support/chromium.ts'
@@ -27,7 +28,7 @@ describe.skipIf(lacks('chromium'))('what the site lacks', { timeout: 120_000 }, 
     return () => browser.close().then(() => site.stop())
   }, 120_000)
 
-  test('code is copied without the Clipboard API', async () => {
+  test.runIf(has('control-shortcuts'))('code is copied without the Clipboard API', async () => {
     await page.locator('.lesson code[data-action=copy]').first().click()
     await shows('.floating', 'Copied')
     await page.locator('.xterm').click()

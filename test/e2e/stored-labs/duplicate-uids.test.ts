@@ -2,8 +2,11 @@ import { execFileSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
+import { expect } from 'vitest'
+import { testThatNeeds } from '../../support/test-that-needs.ts'
 import { orrery, root, startLab } from '../support/lab-process.ts'
+
+const test = testThatNeeds('tar')
 
 // Orrery 0.4.0 started this lab three times, with throwaway keys. Start N added the Deployment dN, ten ConfigMaps, and
 // the pod keeperN with a claim. keeper2 has the UID of a pod of d1, and is Pending, as is one pod of d2.

@@ -3,10 +3,13 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, vi } from 'vitest'
 import { decodeBackup, storeOf } from '../../../main/control-plane/etcd/backup.ts'
+import { testThatNeeds } from '../../support/test-that-needs.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { orrery, root, startLab, type LabProcess } from '../support/lab-process.ts'
+
+const test = testThatNeeds('etcdctl', 'tar')
 
 // An HA lab as Orrery 0.1.0 wrote it, with throwaway keys: one etcd member, with a snapshot and a log after it.
 const fixture = readFileSync(join(root, 'test/e2e/fixtures/format-1-ha-lab.tar.gz'))

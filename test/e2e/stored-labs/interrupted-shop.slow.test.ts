@@ -9,10 +9,13 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished } from 'vitest'
 import { RandomSource } from '../../../main/kernel/random.ts'
+import { testThatNeeds } from '../../support/test-that-needs.ts'
 import { until } from '../../support/until.ts'
 import { bundle, orrery, startLab } from '../support/lab-process.ts'
+
+const test = testThatNeeds('posix')
 
 const count = Number(process.env.ORRERY_SHOP_MOMENTS ?? 3)
 const seed = Number(process.env.ORRERY_SHOP_SEED ?? 1)

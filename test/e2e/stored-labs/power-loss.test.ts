@@ -4,10 +4,14 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setImmediate as turn } from 'node:timers/promises'
-import { afterAll, expect, test, vi } from 'vitest'
+import { afterAll, expect, vi } from 'vitest'
 import { StoredDisks } from '../../../main/cluster-thread/disk-storage/stored-disks.node.ts'
 import { RandomSource } from '../../../main/kernel/random.ts'
 import { powerLoss, type PowerLoss } from '../../support/power-loss.ts'
+import { testThatNeeds } from '../../support/test-that-needs.ts'
+
+// Windows cannot flush a folder.
+const test = testThatNeeds('posix')
 
 // This mock needs isolated modules, which the simulation suite does not provide.
 vi.mock('node:fs', async (original) => {

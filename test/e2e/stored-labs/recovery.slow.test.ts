@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { WebSocket } from 'ws'
 import { realKubectl } from '../../parity/real-tools.ts'
+import { has } from '../../support/host.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { orrery, root, run, startLab, type LabProcess } from '../support/lab-process.ts'
@@ -113,7 +114,7 @@ test('lab time survives a kill, and kubectl computes ages by it', async () => {
   expect(await kubectl('events --for pod/web')).toMatch(/^\d+s +Normal +Scheduled/m)
 })
 
-test('the real kubectl discovers a new kind in a lab whose clock is ahead', async () => {
+test.runIf(has('linux-x64'))('the real kubectl discovers a new kind in a lab whose clock is ahead', async () => {
   await start()
   const bridge = await connectBridge(lab.facts.window!)
   await bridge.call('time.pause', null)

@@ -2,13 +2,14 @@ import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Bridge } from '../../../preload/contract/bridge.ts'
+import { has } from '../../support/host.ts'
 import { runInSequence } from '../../support/sequence.ts'
 import { until } from '../../support/until.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { orrery, startLab, type LabProcess } from '../support/lab-process.ts'
 
 /** A limit on the size of files refuses writes as a full disk does, and needs no mount. */
-describe.runIf(process.platform === 'linux')('a lab that waits for its disk', { timeout: 60_000 }, () => {
+describe.runIf(has('linux', 'prlimit'))('a lab that waits for its disk', { timeout: 60_000 }, () => {
   const reason = /waiting for this computer's disk.*EFBIG/
   let lab: LabProcess
   let bridge: Bridge

@@ -2,11 +2,14 @@ import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { afterEach, beforeEach, expect } from 'vitest'
 import type { LessonState } from '../../../preload/contract/lessons.ts'
+import { testThatNeeds } from '../../support/test-that-needs.ts'
 import { runScript } from '../lessons/solve-step.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { orrery, root, startLab, type LabProcess } from '../support/lab-process.ts'
+
+const test = testThatNeeds('tar')
 
 // The fixture is a home folder as Orrery 0.11.0 wrote it, with throwaway keys. Lab "kept" has three databases, which got
 // their second row after the checkpoint "good". The lesson first-pod is at its second step.

@@ -2,8 +2,12 @@ import { execFileSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { afterEach, beforeEach, expect } from 'vitest'
+import { has } from '../../support/host.ts'
+import { testThatNeeds } from '../../support/test-that-needs.ts'
 import { orrery, root, startLab, type LabProcess } from '../support/lab-process.ts'
+
+const test = testThatNeeds('tar')
 
 // The fixture holds two labs as Orrery 0.1.0 wrote them, with throwaway keys. "kept" is a standard lab with the data
 // checked below; "fresh" has one node and was closed right after its first boot.
@@ -61,7 +65,7 @@ test('a format 1 lab opens with all its data, and again after a write', slow, as
     spec.machines.map(({ address }: { address: string }) => address).join(' '),
   )
   await poll('get servicecidr -o', 'jsonpath={..cidrs[*]}').toBe(spec.serviceCidr)
-  if (process.platform !== 'win32') expect(statSync(path('kept')).mode & 0o077).toBe(0)
+  if (has('posix')) expect(statSync(path('kept')).mode & 0o077).toBe(0)
 })
 
 test("a format 1 lab without its kubelet's client certificate opens", slow, async () => {

@@ -1,8 +1,8 @@
-import { spawnSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
+import { has } from '../../support/host.ts'
 import { until } from '../../support/until.ts'
 import { electron, electronCommand, ElectronProcess, withoutRuntimeLines } from './electron-process.ts'
 import type { MainFunction } from './electron-process.ts'
@@ -10,12 +10,8 @@ import { run, sharedCodeCache, type CommandOutcome } from './lab-process.ts'
 import { XDisplay, type XWindow } from './x-display.ts'
 
 /** For `describe.runIf`: real keys and dialogs need X11. */
-export const hasDesktop = process.platform === 'linux' && electron !== undefined && hasX11Tools()
-
-function hasX11Tools(): boolean {
-  const script = 'for name in Xvfb openbox xdotool xclip wmctrl xprop; do command -v $name || exit 1; done'
-  return spawnSync('sh', ['-c', script]).status === 0
-}
+export const hasDesktop =
+  electron !== undefined && has('linux', 'Xvfb', 'openbox', 'xdotool', 'xclip', 'wmctrl', 'xprop')
 
 export interface LaunchOptions {
   /** HOME, ORRERY_HOME and the working folder. By default a new one, which `stop` deletes. */

@@ -3,6 +3,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { cacheFolder } from '../../../main/loader/code-cache.ts'
+import { spawnStoppable } from './spawn-stoppable.ts'
 
 /** Searched for, because screenshots and benchmarks bundle this file into other folders. */
 function projectAbove(folder: string): string {
@@ -40,10 +41,7 @@ export async function startLab(
   options: { readonly home?: string; readonly env?: Readonly<Record<string, string>> } = {},
 ): Promise<LabProcess> {
   const home = options.home ?? mkdtempSync(join(tmpdir(), 'orrery-e2e-'))
-  const child = spawn(process.execPath, [bundle, 'serve', ...args], {
-    env: { ...process.env, ...options.env, ORRERY_HOME: home },
-    stdio: ['ignore', 'pipe', 'pipe'],
-  })
+  const child = spawnStoppable([bundle, 'serve', ...args], { ...process.env, ...options.env, ORRERY_HOME: home })
   let errors = ''
   child.stderr.on('data', (chunk: Buffer) => (errors += chunk.toString()))
   const facts = await new Promise<ReadyLine>((resolve, reject) => {

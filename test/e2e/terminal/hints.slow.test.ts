@@ -64,7 +64,7 @@ test('a hint stands under the output, and its key types the correction without r
   await review('namespace')
 
   await page.keyboard.insertText('half a line')
-  await page.keyboard.press('Control+Shift+Y')
+  await page.keyboard.press('ControlOrMeta+Shift+Y')
   await terminalShows(/# k get deploy web -o name -n shop\s*$/)
   expect(await rows().innerText()).not.toContain('deployment.apps/web')
 

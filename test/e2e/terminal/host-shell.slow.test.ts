@@ -1,10 +1,12 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { delimiter, dirname, join, relative } from 'node:path'
+import { dirname, join, relative } from 'node:path'
 import { spawn } from 'node-pty'
 import { afterAll, describe, expect, test } from 'vitest'
+import { findExecutable } from '../../../main/kernel/find-executable.node.ts'
 import { hostShell } from '../../../main/lab/terminals/host-shell.ts'
+import { has } from '../../support/host.ts'
 import { root } from '../support/lab-process.ts'
 
 const home = mkdtempSync(join(tmpdir(), 'orrery é '))
@@ -13,11 +15,6 @@ function write(name, text) {
   mkdirSync(dirname(join(home, name)), { recursive: true })
   writeFileSync(join(home, name), text, { mode: 0o755 })
 }
-const find = (name) =>
-  process.env
-    .PATH!.split(delimiter)
-    .map((folder) => join(folder, name))
-    .find(existsSync)
 const place = {
   product: root,
   workspace: home,
@@ -55,7 +52,7 @@ describe.each([
   ['fish', 'linux', 'kept'],
   ['pwsh', 'linux', 'kept'],
 ] as const)('%s as started on %s', (name, platform, mine) => {
-  test.skipIf(!find(name))(
+  test.runIf(has('posix', name))(
     'runs the start-up files, then points kubectl and orrery at the lab and labels the prompt',
     async () => {
       const quiet = { POWERSHELL_TELEMETRY_OPTOUT: '1', POWERSHELL_UPDATECHECK: 'Off' }
@@ -66,7 +63,7 @@ describe.each([
         ZDOTDIR: undefined,
         HOME: home,
         ORRERY_HOME: relative('.', join(home, 'data')),
-        SHELL: find(name),
+        SHELL: findExecutable(name, process.env),
       }
       const shell = hostShell(place, { platform, variables, exists: existsSync })
       const pty = spawn(shell.file, shell.args, { cols: 200, rows: 24, cwd: home, env: shell.environment })
@@ -93,7 +90,7 @@ describe.each([
   )
 })
 
-test("git reaches the system's ssh, and a lab node never does", () => {
+test.runIf(has('posix', 'git'))("git reaches the system's ssh, and a lab node never does", () => {
   const variables = { HOME: home, PATH: `${join(home, 'bin')}:${process.env.PATH}` }
   const env = hostShell(place, { platform: 'linux', variables, exists: existsSync }).environment
   expect(spawnSync('ssh', ['root@worker-1', 'true'], { env, encoding: 'utf8' }).stderr).toContain('no lab is running')

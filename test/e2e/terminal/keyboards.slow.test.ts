@@ -1,13 +1,16 @@
 import { existsSync } from 'node:fs'
 import type { Browser, CDPSession, Page } from 'playwright-core'
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, describe, expect, vi } from 'vitest'
 import { commandIds, isMainCommand, keysOf } from '../../../preload/contract/app-commands.ts'
 import { chordsOf } from '../../../preload/contract/key-chords.ts'
 import { runInSequence } from '../../support/sequence.ts'
+import { testThatNeeds } from '../../support/test-that-needs.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { startLab, type LabProcess } from '../support/lab-process.ts'
 import { layouts, strokesOf, type Platform, type Stroke } from './keyboard-layouts.ts'
 import { commit, compose, pressWhileComposing, typeStrokes, type ThirdLevel } from './type-strokes.ts'
+
+const test = testThatNeeds('linux')
 
 const soon = { timeout: 20_000, interval: 20 }
 const printableAscii = Array.from({ length: 95 }, (_, index) => String.fromCharCode(32 + index))

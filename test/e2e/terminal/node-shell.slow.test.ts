@@ -1,6 +1,7 @@
 import { join, dirname } from 'node:path'
 import { spawn } from 'node-pty'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { has } from '../../support/host.ts'
 import { bundle, orrery, startLab, type LabProcess } from '../support/lab-process.ts'
 
 describe('ssh from the lab’s terminal', () => {
@@ -35,7 +36,7 @@ describe('ssh from the lab’s terminal', () => {
     )
   })
 
-  test('a login on a terminal: typing, Ctrl-C, exit', async () => {
+  test.runIf(has('posix'))('a login on a terminal: typing, Ctrl-C, exit', async () => {
     const terminal = spawn(process.execPath, [bundle, 'ssh', 'worker-1'], {
       env: { ...(process.env as Record<string, string>), ...environment },
       cols: 100,

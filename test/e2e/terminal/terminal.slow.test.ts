@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { has } from '../../support/host.ts'
 import { runInSequence } from '../../support/sequence.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
@@ -8,7 +9,7 @@ import { run, startLab, type LabProcess } from '../support/lab-process.ts'
 
 runInSequence()
 
-describe('the terminal in a browser', { timeout: 120_000 }, () => {
+describe.runIf(has('control-shortcuts', 'pgrep'))('the terminal in a browser', { timeout: 120_000 }, () => {
   let lab: LabProcess
   let browser: Browser
   let page: Page

@@ -6,9 +6,12 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { spawn as spawnInTerminal } from 'node-pty'
-import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect } from 'vitest'
+import { testThatNeeds } from '../../support/test-that-needs.ts'
 import { until } from '../../support/until.ts'
 import { root, run } from '../support/lab-process.ts'
+
+const test = testThatNeeds('posix', 'mkfifo')
 
 const orrery = join(root, 'out/main/orrery.js')
 const folder = mkdtempSync(join(tmpdir(), 'orrery-rehearse-'))

@@ -93,7 +93,7 @@ test('send traffic from a close-up, read why requests fail, stop, and maximise t
   await chooseFromMenu(page, 'Terminal menu', 'Maximise the terminal')
   await page.locator('main').waitFor({ state: 'hidden' })
   await page.locator('.xterm').click()
-  await page.keyboard.press('Control+Shift+Enter')
+  await page.keyboard.press('ControlOrMeta+Shift+Enter')
   await page.locator('main').waitFor()
   expect(errors).toEqual([])
 })

@@ -47,7 +47,7 @@ afterAll(async () => {
 
 test('goes through a command’s story with the keyboard alone', async () => {
   const pods = () => expect.poll(() => page.locator('.pod:not(.system)').count(), { timeout: 30_000 })
-  await page.keyboard.press('Control+.')
+  await page.keyboard.press('ControlOrMeta+.')
   await storyPanel(page).getByRole('list', { name: 'Chapters' }).waitFor()
   await page.getByRole('group', { name: 'Pictures' }).getByRole('button', { name: 'Cluster' }).press('Enter')
   await storyPanel(page).press('Home')
@@ -124,7 +124,7 @@ test('shows protocol, identity and messages for the numbered paths', async () =>
 test('Ctrl+. opens the story of kubectl exec, which changes nothing', async () => {
   await type('kubectl exec deploy/web -- nginx -v')
   await page.getByText('nginx version').first().waitFor()
-  await page.keyboard.press('Control+.')
+  await page.keyboard.press('ControlOrMeta+.')
   await page.locator('main').getByTitle('kubectl exec deploy/web').waitFor()
   await currentChapter(page).waitFor()
   await page.keyboard.press('Escape')

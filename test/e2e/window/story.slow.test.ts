@@ -194,7 +194,7 @@ test('wording: opens a command that failed before it sent anything, with its hin
   // The caption and the panel explain the mistake only once the hint no longer does.
   await button('Dismiss the hint').click()
   await line(/scale deploy web.*unknown flag: --replica/)
-  await page.keyboard.press('Control+.')
+  await page.keyboard.press('ControlOrMeta+.')
   await storyPanel(page).getByRole('list', { name: 'Chapters' }).waitFor()
   await caption('exit code 1. It sent no request')
   await storyPanel(page).getByText('scale deploy web --replicas=3').waitFor()

@@ -1,8 +1,9 @@
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect } from 'vitest'
 import { viewDeclarations } from '../../../preload/contract/views.ts'
 import { runInSequence } from '../../support/sequence.ts'
+import { testThatNeeds } from '../../support/test-that-needs.ts'
 import { until } from '../../support/until.ts'
 import { axeViolations, expectAccessible, outsideTerminal } from '../support/accessibility.ts'
 import { connectBridge } from '../support/bridge-client.ts'
@@ -10,6 +11,8 @@ import { launchBrowser } from '../support/browser.ts'
 import { orrery, startLab, type LabProcess } from '../support/lab-process.ts'
 import { layoutFaults } from '../support/layout-faults.ts'
 import { settled, showView } from '../support/settled.ts'
+
+const test = testThatNeeds('control-shortcuts')
 
 const views = [
   ...viewDeclarations.map(({ name }) => name),

@@ -3,13 +3,16 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { deflateSync } from 'node:zlib'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect } from 'vitest'
 import { WorkspaceFolder, workspaceLimits } from '../../../main/cluster/console/workspace-folder.node.ts'
 import { checkPackLimits } from '../../../main/node-commands/git/pack-limits.node.ts'
 import { DownloadGate } from '../../../main/lab/downloads/gate.ts'
 import { mockInternet, redirect, type MockPage } from '../../../main/lab/downloads/testing/mock-internet.ts'
+import { testThatNeeds } from '../../support/test-that-needs.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
 import { runOnMachine } from '../support/test-terminal.ts'
+
+const test = testThatNeeds('posix', 'git', 'find')
 
 const folder = mkdtempSync(join(tmpdir(), 'orrery-git-'))
 const env = { PATH: process.env.PATH, HOME: folder, GIT_CONFIG_NOSYSTEM: '1' }

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { parseSpec } from '../../../main/cluster/spec/spec.ts'
+import { has } from '../../support/host.ts'
 import { runInSequence } from '../../support/sequence.ts'
 import { addonsOf, enableAddon } from '../support/lab-addons.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
@@ -84,7 +85,8 @@ test('a pod sees an image only after it is imported into k8s.io', async () => {
   )
 })
 
-test('skopeo reads a saved archive in both formats', async () => {
+test('skopeo reads a saved archive in both formats', async ({ skip }) => {
+  skip(!has('skopeo'))
   const folder = mkdtempSync(join(tmpdir(), 'orrery-archive-'))
   try {
     writeFileSync(join(folder, 'app.tar'), Buffer.from(await sh('docker save app | base64 -w0'), 'base64'))

@@ -6,7 +6,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect } from 'vitest'
 import { replayRun } from '../../../main/experiments/replay/replay.ts'
 import { DownloadGate } from '../../../main/lab/downloads/gate.ts'
 import {
@@ -21,9 +21,12 @@ import {
   type Step,
 } from '../../support/image-registry.ts'
 import { runInSequence } from '../../support/sequence.ts'
+import { testThatNeeds } from '../../support/test-that-needs.ts'
 import { adminShell, apply } from '../support/admin-shell.ts'
 import { bootedLab, createLab, type SimulatedLab } from '../support/simulated-lab.ts'
 import { UnflushedBacking } from '../support/unflushed-backing.ts'
+
+const test = testThatNeeds('docker-registry', 'umoci')
 
 let registry: TestRegistry
 let gate: DownloadGate

@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { beforeEach, expect, test, vi } from 'vitest'
+import { beforeEach, expect, vi } from 'vitest'
 import { nodeKind } from '../../../main/api/kinds/core/cluster/node.ts'
 import { secretKind } from '../../../main/api/kinds/core/config/secret.ts'
 import { parseSpec } from '../../../main/cluster/spec/spec.ts'
@@ -10,7 +10,11 @@ import { entropyOf } from '../../../main/kernel/entropy.node.ts'
 import { FileInode } from '../../../main/node/runtime/files/inode.ts'
 import { runtimeState } from '../../../main/node/runtime/state.ts'
 import type { Systemd } from '../../../main/node/systemd/systemd.ts'
+import { testThatNeeds } from '../../support/test-that-needs.ts'
 import { bootedLab, createLab, type SimulatedLab } from '../support/simulated-lab.ts'
+
+// Each lab leaves its files open, and Windows does not replace an open file.
+const test = testThatNeeds('posix')
 
 let folder: string
 let reports: string[]

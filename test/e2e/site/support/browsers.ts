@@ -1,4 +1,5 @@
 import { networkInterfaces } from 'node:os'
+import { has } from '../../../support/host.ts'
 import { chromiumPath } from '../../support/browser.ts'
 import { launchChromium } from './chromium.ts'
 import type { Driver } from './driver.ts'
@@ -15,6 +16,7 @@ const browsers = {
 
 function obstacleTo(name: BrowserName): string | undefined {
   if (browsers[name].programs.includes(undefined)) return `No ${name} or no driver for it found (run .ci/browsers)`
+  if (name !== 'chromium' && !has('setpriv', 'unshare')) return `${name} runs only in a Linux PID namespace`
   const hasNetwork = Object.values(networkInterfaces()).some((addresses) => addresses?.some((each) => !each.internal))
   // Chromium has switches for this.
   if (hasNetwork && name !== 'chromium') return `${name} calls home, so it runs only under test/e2e/site/loopback-only`
