@@ -213,8 +213,16 @@ export class DesktopApp {
 
   #environment(): Record<string, string> {
     const { home } = this
-    const folders = { HOME: home, ORRERY_HOME: home, XDG_CONFIG_HOME: join(home, '.config'), ...sharedCodeCache }
-    return { ...folders, KUBECONFIG: join(home, 'config'), ...this.#display?.environment, ...this.#options.env }
+    const folders = { HOME: home, ORRERY_HOME: home, XDG_CONFIG_HOME: join(home, '.config') }
+    // An installed app starts as on a user's first day.
+    const cache = this.#options.command ? {} : sharedCodeCache
+    return {
+      ...folders,
+      ...cache,
+      KUBECONFIG: join(home, 'config'),
+      ...this.#display?.environment,
+      ...this.#options.env,
+    }
   }
 
   async #windowsOfType(type: 'NORMAL' | 'DIALOG'): Promise<XWindow[]> {
