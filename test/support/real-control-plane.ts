@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process'
 import { createPrivateKey, randomUUID } from 'node:crypto'
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { request } from 'node:https'
+import { Agent, request } from 'node:https'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createPki, issueClientCertificate, kubeconfigText } from '../../main/control-plane/apiserver/pki/pki.node.ts'
@@ -101,10 +101,11 @@ export async function startRealControlPlane(options: RealControlPlaneOptions = {
   const [caFile, tokenKey, auditLog] = [file('ca.crt', ca), file('sa.key', sec1Key), file('audit.log', '')]
   const auditPolicy = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{ level: Metadata }]\n'
 
+  const agent = new Agent({ keepAlive: true, ...credentials })
   const call = <Result>(method: string, path: string, body?: object): Promise<Result> =>
     new Promise((resolve, reject) => {
       const headers = { 'content-type': method === 'PATCH' ? 'application/merge-patch+json' : 'application/json' }
-      const sent = request(server + path, { method, headers, agent: false, ...credentials }, (response) => {
+      const sent = request(server + path, { method, headers, agent }, (response) => {
         let text = ''
         response.setEncoding('utf8').on('error', reject)
         response.on('data', (chunk: string) => (text += chunk))
@@ -170,9 +171,11 @@ export async function startRealControlPlane(options: RealControlPlaneOptions = {
   async function stopApiserver(): Promise<void> {
     await daemons.get('kube-apiserver')?.kill()
     daemons.delete('kube-apiserver')
+    agent.destroy()
   }
   async function stop(): Promise<void> {
     await Promise.all([...daemons.values()].map((daemon) => daemon.kill()))
+    agent.destroy()
     rmSync(folder, { recursive: true, force: true })
   }
 
