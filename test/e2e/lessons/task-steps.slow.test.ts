@@ -14,7 +14,7 @@ import { settled } from '../support/settled.ts'
 import { hiddenPx } from './hidden-pixels.ts'
 import { solveStep } from './solve-step.ts'
 
-// Takes each task lesson on a laptop's screen. CI takes a few. The pictures go to test-results/task-steps.
+// Takes each task lesson on a laptop's screen. CI takes a few. ORRERY_SCREENSHOTS names a folder for the pictures.
 const all = builtInIds().filter((id) => id.startsWith('tasks/'))
 const ids = sampleLessons(all, 3)
 const limitMs = 240_000
@@ -67,7 +67,8 @@ async function settledPictureText(step: Step): Promise<string> {
 }
 
 async function photograph(name: string): Promise<void> {
-  await page.screenshot({ path: join('test-results/task-steps', `${name}.png`) })
+  const folder = process.env.ORRERY_SCREENSHOTS
+  if (folder) await page.screenshot({ path: join(folder, `${name}.png`) })
 }
 
 async function takeStep(step: Step, name: string): Promise<void> {
