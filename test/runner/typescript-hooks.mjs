@@ -1,10 +1,13 @@
 /** Node's module hooks for the project's sources. They strip types, and import `FILE?raw` as text, as Vite does. */
-import { readFileSync } from 'node:fs'
+import { hash } from 'node:crypto'
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { basename } from 'node:path'
+import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 const require = createRequire(import.meta.url)
+const cacheFolder = fileURLToPath(new URL('../../node_modules/.cache/stripped-sources', import.meta.url))
+const stripper = hash('sha1', readFileSync(fileURLToPath(import.meta.url)) + require('rolldown/package.json').version)
 /** @type {typeof import('rolldown/utils') | undefined} */
 let rolldown
 
@@ -33,8 +36,25 @@ export function load(url, context, nextLoad) {
   const path = fileURLToPath(url)
   const source = url.endsWith('?raw')
     ? `export default ${JSON.stringify(readFileSync(path, 'utf8'))}`
-    : withPromptImports(stripTypes(path).code, basename(path))
+    : withPromptImports(cachedCode(path), basename(path))
   return { format: 'module', source, shortCircuit: true }
+}
+
+/**
+ * Every worker loads the same sources. A source has one entry, which ends with the digests of what made it, so neither a
+ * stale entry nor one that is still being written counts.
+ *
+ * @type {(path: string) => string}
+ */
+function cachedCode(path) {
+  const entry = join(cacheFolder, hash('sha1', path))
+  const stamp = `\n// ${stripper} ${hash('sha1', readFileSync(path))}`
+  const cached = existsSync(entry) ? readFileSync(entry, 'utf8') : ''
+  if (cached.endsWith(stamp)) return cached
+  const code = stripTypes(path).code + stamp
+  mkdirSync(cacheFolder, { recursive: true })
+  writeFileSync(entry, code)
+  return code
 }
 
 /** @type {(path: string, sourcemap?: boolean) => import('rolldown/utils').TransformResult} */
