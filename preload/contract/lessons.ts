@@ -180,9 +180,13 @@ export function hidesDiagnosis(lesson: LessonState | null | undefined): boolean 
   return (kind !== 'tour' || page.hideDiagnosis === true) && !opensDiagnosis
 }
 
-/** Whether leaving the lesson deletes unfinished work. A demonstration only shows the answer to a question. */
+/**
+ * Whether leaving the lesson deletes unfinished work. An exam stores its own clusters, and a demonstration only shows the
+ * answer to a question.
+ */
 export function hasUnsavedWork(lesson: LessonState | null | undefined): boolean {
-  return lesson?.phase === 'ready' && lesson.presentation !== 'demonstration' && !lesson.completed && !lesson.saved
+  if (!lesson || lesson.exam || lesson.presentation === 'demonstration') return false
+  return (lesson.phase === 'ready' || lesson.phase === 'preparing') && !lesson.completed && !lesson.saved
 }
 
 /** Whether the open page waits for the learner's prediction. */

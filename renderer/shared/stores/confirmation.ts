@@ -1,6 +1,6 @@
 import { shallowRef } from 'vue'
 import { trashLimits } from '../../../preload/contract/trash.ts'
-import { call } from '../bridge/bridge.ts'
+import { callUnasked, type call } from '../bridge/bridge.ts'
 import { undoableAction } from './undo.ts'
 
 export interface Question {
@@ -25,7 +25,7 @@ export interface Confirmed {
 /** Only the confirm dialog calls this. */
 export function newConfirmed(): Confirmed {
   const withUndo = undoableAction()
-  return { call: (name, argument) => withUndo(() => call(name, argument)) }
+  return { call: (name, argument) => withUndo(() => callUnasked(name, argument)) }
 }
 
 export const waysBack = {

@@ -13,10 +13,12 @@ import { useLatest } from '../bridge/stream.ts'
 import { useDiagnosisVisibility, type DiagnosisMode } from './diagnosis-visibility.ts'
 import { presentations } from './lesson-presentation.ts'
 import { randomSeed } from './seed.ts'
+import { guardUnsavedLesson, leaveQuestion } from './unsaved-lesson.ts'
 
 /** The open lesson, if any. */
 export const useLesson = defineStore('lesson', () => {
   const { value: state } = useLatest('lesson.state', () => null)
+  guardUnsavedLesson(() => state.value)
   const cards = useCards()
   const toasts = useToasts()
   const settings = useSettings()
@@ -79,13 +81,7 @@ export const useLesson = defineStore('lesson', () => {
   }
 
   async function leave(): Promise<void> {
-    const question = {
-      title: 'Leave the lesson?',
-      action: 'Leave',
-      text: 'This lesson is not saved, so leaving deletes its cluster with your work in it.',
-      wayBack: waysBack.none,
-    }
-    if (!hasUnsavedWork(state.value) || (await askFirst(question))) await close()
+    if (!hasUnsavedWork(state.value) || (await askFirst(leaveQuestion))) await close()
   }
 
   return {

@@ -1,5 +1,6 @@
 import { defineStore } from 'pinia'
 import { ref } from 'vue'
+import { CancelledCall } from '../bridge/bridge.ts'
 import { copyText } from '../design/clipboard.ts'
 import type { Trouble } from './notices.ts'
 
@@ -31,8 +32,10 @@ export const useToasts = defineStore('toasts', () => {
     setTimeout(() => dismiss(toast.id), shownMs[tone])
   }
 
-  const failure = (title: string, error: unknown, about?: Toast['about']): void =>
+  const failure = (title: string, error: unknown, about?: Toast['about']): void => {
+    if (error instanceof CancelledCall) return
     show('failure', title, error instanceof Error ? error.message : String(error), about)
+  }
 
   return {
     toasts,

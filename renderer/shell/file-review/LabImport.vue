@@ -36,13 +36,14 @@ const effect = computed(() => {
 
 async function submit({ submitter }: SubmitEvent): Promise<void> {
   const [chosen, opens] = [name.value, submitter?.dataset['only'] === undefined]
-  if (opens && !(await askToLeaveLab())) return
+  const confirmed = opens ? await askToLeaveLab() : undefined
+  if (opens && !confirmed) return
   if (!(await attempt('The lab was not imported', () => call('files.importLab', { id: props.file.id, lab: chosen }))))
     return
-  if (!opens) return showLabs()
-  await (lab.remote ? call('remote.disconnect', { lab: chosen }) : call('lab.switch', { name: chosen })).catch(
-    notOpened,
-  )
+  if (!confirmed) return showLabs()
+  await (
+    lab.remote ? call('remote.disconnect', { lab: chosen }) : confirmed.call('lab.switch', { name: chosen })
+  ).catch(notOpened)
 }
 </script>
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { OpenedFile } from '../../../preload/contract/files.ts'
-import { call } from '../../shared/bridge/bridge.ts'
+import { call, callUnasked } from '../../shared/bridge/bridge.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { overlay } from '../../shared/stores/overlay.ts'
@@ -16,7 +16,8 @@ const isCourse = computed(() => props.file.type === 'course')
 
 const open = () =>
   attempt(`The ${props.file.type} was not opened`, async () => {
-    const course = await call('files.openLesson', { id: props.file.id })
+    // Adding a course leaves the open lesson alone.
+    const course = await (isCourse.value ? callUnasked : call)('files.openLesson', { id: props.file.id })
     if (course === null) return
     overlay.value = undefined
     navigation.go('lessons', course)

@@ -65,7 +65,8 @@ async function submit(action: Action): Promise<void> {
 
 async function open(): Promise<void> {
   const { name } = props.lab
-  if (await askToLeaveLab()) await props.run(() => call('lab.switch', { name }))
+  const confirmed = await askToLeaveLab()
+  if (confirmed) await props.run(() => confirmed.call('lab.switch', { name }))
 }
 
 function removeWorker(confirmed: Confirmed): void {

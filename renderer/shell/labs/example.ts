@@ -14,7 +14,7 @@ async function switchToExample(confirmed: Confirmed): Promise<void> {
   const navigation = useNavigation()
   const labs = await call('lab.list', null)
   const stored = labs.find(({ cluster }) => cluster?.example)
-  if (stored) await call('lab.switch', { name: stored.name })
+  if (stored) await confirmed.call('lab.switch', { name: stored.name })
   else await confirmed.call('lab.create', { name: freeName('example', labs), template: 'example' })
   navigation.go('map', 'application')
   overlay.value = undefined

@@ -39,7 +39,7 @@ test.runIf(hasDesktop)(
       await expectAccessible(page, name === 'review' ? 'main' : 'aside.lesson')
       if (process.env.ORRERY_SCREENSHOTS) app.screenshot(join(process.env.ORRERY_SCREENSHOTS, `${name}.png`))
     }
-    async function openFromReview(subject: string, label: string) {
+    async function openFromReview(subject: string, label: string, answerQuestion?: (title: string) => Promise<void>) {
       const { title } = findSubject(subject)
       await page.evaluate((id) => (location.hash = `#/lessons/exam/${id}`), examId)
       await page.locator('[data-task="1"]').click()
@@ -49,6 +49,7 @@ test.runIf(hasDesktop)(
       await look('review')
       await button(title).first().focus()
       await page.keyboard.press('Enter')
+      await answerQuestion?.(title)
       await panel.getByText(label).waitFor()
       expect(await panel.locator('.explanation[open] summary').allInnerTexts()).toEqual([title])
     }
@@ -73,7 +74,14 @@ test.runIf(hasDesktop)(
     await panel.waitFor()
     await look('beside-review')
 
-    await openFromReview('helm-failed-release', 'Step 1 of 1')
+    await openFromReview('helm-failed-release', 'Step 1 of 1', async (title) => {
+      const question = page.getByRole('alertdialog', { name: 'Leave the lesson?' })
+      await question.getByRole('button', { name: 'Cancel' }).click()
+      await question.waitFor({ state: 'detached' })
+      expect(await panel.getByRole('heading', { name: /^Step 3/ }).count()).toBe(1)
+      await button(title).first().click()
+      await question.getByRole('button', { name: 'Leave', exact: true }).click()
+    })
     await button('Explain').click()
     expect(await panel.locator('.explanation').count()).toBeGreaterThan(1)
     await look('explain')
