@@ -36,7 +36,7 @@ export interface OpenBranch {
   readonly kubeconfigPath: string
 }
 
-export interface BranchState {
+export interface BranchState extends QuitOutcome {
   readonly branch?: OpenBranch
   /** Set while a run is replayed for a new branch, or to go back in a lesson. */
   readonly replay?: Partial<BranchProgress> & { readonly goingBack?: boolean }
@@ -44,8 +44,14 @@ export interface BranchState {
   readonly allowed: boolean
   /** The branch is the open lesson's. That of the user's lab waits in the background. */
   readonly inLesson?: boolean
-  /** The lab that the branch was saved as when Orrery last quit. Only one event has it. */
+}
+
+/** What became of the branch when Orrery last quit. Only one event has it. */
+export interface QuitOutcome {
+  /** The lab that it was saved as. */
   readonly keptAs?: string
+  /** Why it was not saved. */
+  readonly lostBecause?: string
 }
 
 export interface RefusedBranch {

@@ -1,4 +1,10 @@
-import type { BranchPoint, BranchRequest, BranchState, RefusedBranch } from '../../../preload/contract/branch.ts'
+import type {
+  BranchPoint,
+  BranchRequest,
+  BranchState,
+  QuitOutcome,
+  RefusedBranch,
+} from '../../../preload/contract/branch.ts'
 import type { Bridge } from '../../../preload/contract/bridge.ts'
 import type { Comparison } from '../../../preload/contract/comparison.ts'
 import type { Moment, TypedCommand } from '../../../preload/contract/moment.ts'
@@ -7,7 +13,7 @@ import type { Lab } from '../lifecycle/lab.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import { BranchError, branchLab, currentMoment, keepBranch, momentBefore, typedCommands } from './branch.ts'
 import { compareLabs } from './compare.ts'
-import { keepAtQuit, takeKeptName, trashBranch } from './kept-branch.ts'
+import { keepAtQuit, takeQuitOutcome, trashBranch } from './kept-branch.ts'
 import type { LessonLabs } from './lesson-labs.ts'
 import { TrailKeeper, type TrailSource } from './trail-keeper.ts'
 
@@ -128,9 +134,9 @@ export class BranchController {
     })
   }
 
-  /** Returns, once, the lab that the branch of the user's lab became at the last quit. */
-  takeKeptName(): string | undefined {
-    return takeKeptName(this.#current.own)
+  /** Returns, once, what became of the branch of the user's lab at the last quit. */
+  takeQuitOutcome(): QuitOutcome {
+    return takeQuitOutcome(this.#current.own)
   }
 
   compare(at?: number): Promise<Comparison> {

@@ -1,11 +1,11 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import type { QuitOutcome } from '../../../preload/contract/branch.ts'
 import { missingOn } from '../../../preload/contract/hosts.ts'
 import { inheritProvenance } from '../../cluster-thread/key-provenance.node.ts'
 import { removePathSync } from '../../kernel/busy-files.node.ts'
 import { labNameProblem } from '../host/paths.ts'
 import type { Lab } from '../lifecycle/lab.ts'
-import { writePrivate } from '../store/lab-file.ts'
 import { LabStore } from '../store/lab-store.ts'
 import { labelIn } from '../store/lab-trash.ts'
 import { Trash } from '../store/trash.ts'
@@ -13,6 +13,9 @@ import { keepBranch, writeBranch } from './branch.ts'
 
 /** In the original's folder until a window has shown it: the name of the lab that its branch became at a quit. */
 const noteFile = 'kept-branch'
+
+/** Until a window has shown it: why a branch was not saved. It is in the home, since an ephemeral lab's folder goes. */
+const lossFile = 'lost-branch'
 
 /** The id of each running branch's latest copy in Recently deleted. */
 const copies = new WeakMap<Lab, string>()
@@ -43,24 +46,54 @@ export async function trashBranch(branch: Lab, original: Lab): Promise<void> {
   if (earlier && trash.find(earlier)) trash.erase(earlier)
 }
 
-/** Saves the branch as a lab. Where the original is ephemeral or the only lab, it goes to Recently deleted instead. */
+/** Saves the branch. A failure is also noted for the next start, because the window may have closed. */
 export async function keepAtQuit(branch: Lab, original: Lab): Promise<void> {
+  const lossPath = join(original.options.home, lossFile)
+  try {
+    await save(branch, original)
+  } catch (error) {
+    writeNote(lossPath, (error as Error).message)
+    throw error
+  }
+  // A page saves its branch each time that it is hidden, so an earlier attempt may have failed.
+  takeNote(lossPath)
+}
+
+/** Saves the branch as a lab. Where the original is ephemeral or the only lab, it goes to Recently deleted instead. */
+async function save(branch: Lab, original: Lab): Promise<void> {
+  if (branch.state.unresponsive && !branch.options.replay) throw new Error('its cluster did not respond')
   if (original.state.ephemeral || hasOneLab(original)) return trashBranch(branch, original)
   if (!canBeSaved(branch)) return
   const name = freeBranchName(original.options.home, original.state.name)
   await keepBranch(branch, name)
-  writePrivate(join(original.folder, noteFile), name)
+  writeNote(join(original.folder, noteFile), name)
 }
 
-/** Returns, once, the lab that this one's branch became at the last quit. */
-export function takeKeptName({ folder, options }: Lab): string | undefined {
-  const path = join(folder, noteFile)
+/** Returns, once, what became of the branch at the last quit. */
+export function takeQuitOutcome({ folder, options: { home } }: Lab): QuitOutcome {
+  const name = takeNote(join(folder, noteFile))
+  const reason = takeNote(join(home, lossFile))
+  return {
+    ...(name && !labNameProblem(name) && existsSync(join(home, 'labs', name)) && { keptAs: name }),
+    ...(reason !== undefined && { lostBecause: reason || 'the disk may have been full' }),
+  }
+}
+
+/** Writes in place, because a full disk often still takes an empty file. */
+function writeNote(path: string, text: string): void {
   try {
-    const name = readFileSync(path, 'utf8')
-    removePathSync(path)
-    return !labNameProblem(name) && existsSync(join(options.home, 'labs', name)) ? name : undefined
+    writeFileSync(path, text, { mode: 0o600 })
   } catch {
-    // Only a convenience: the lab is in the list either way.
+    // The quit goes on without the note.
+  }
+}
+
+function takeNote(path: string): string | undefined {
+  try {
+    const text = readFileSync(path, 'utf8')
+    removePathSync(path)
+    return text
+  } catch {
     return undefined
   }
 }

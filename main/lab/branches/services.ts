@@ -31,8 +31,7 @@ export function branchServices(branches: BranchController): BranchServices {
     },
     streams: {
       'branch.state': (_, emit) => {
-        const keptAs = branches.takeKeptName()
-        emit({ ...branches.state, ...(keptAs && { keptAs }) })
+        emit({ ...branches.state, ...branches.takeQuitOutcome() })
         // Every window that can branch listens to this.
         const stops = [branches.onChange(() => emit(branches.state)), branches.trails.addWindow()]
         return () => stops.splice(0).forEach((stop) => stop())

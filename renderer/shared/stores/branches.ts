@@ -52,6 +52,9 @@ export const viewedInstant = (): BranchTarget => ({
  */
 export const keptAs = ref<string>()
 
+/** Why the last quit did not save the branch. Module state, because a reopened lesson replaces the stores. */
+export const lostBecause = ref<string>()
+
 /** The branch of the user's lab or of the lesson, and the actions that create one or go back. */
 export const useBranches = defineStore('branches', () => {
   const lab = useLab()
@@ -61,6 +64,7 @@ export const useBranches = defineStore('branches', () => {
   const navigation = useNavigation()
   const { value: state } = useLatest('branch.state', () => (lab.state ? null : undefined))
   watch(state, (latest) => (keptAs.value = latest?.keptAs ?? keptAs.value), { flush: 'sync' })
+  watch(state, (latest) => (lostBecause.value = latest?.lostBecause ?? lostBecause.value), { flush: 'sync' })
   const allowed = computed(() => state.value?.allowed === true)
   const branch = computed(() => (allowed.value ? state.value?.branch : undefined))
   const replay = computed(() => state.value?.replay)

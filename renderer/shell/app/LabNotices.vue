@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
 import CommandHint from '../../shared/components/CommandHint.vue'
-import { keptAs, useBranches } from '../../shared/stores/branches.ts'
+import { keptAs, lostBecause, useBranches } from '../../shared/stores/branches.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useLab } from '../../shared/stores/lab.ts'
@@ -63,6 +63,10 @@ const warnings = computed(() => state.value?.warnings?.filter((warning) => !dism
   <div v-for="warning in warnings" :key="warning" class="caption-card warning" role="alert">
     <p class="selectable">{{ warning }}</p>
     <button class="button" @click="dismissed.push(warning)">Dismiss</button>
+  </div>
+  <div v-if="lostBecause" class="caption-card warning" role="alert">
+    <p class="selectable">Your branch was not saved when Orrery last quit: {{ lostBecause }}</p>
+    <button class="button" @click="lostBecause = undefined">Dismiss</button>
   </div>
   <section
     v-if="keptAs && branches.allowed && !branches.inLesson && !branches.branch"
