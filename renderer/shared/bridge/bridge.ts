@@ -5,7 +5,7 @@ import { changingCalls } from './availability.ts'
 import { soughtAt, viewAt } from './past.ts'
 
 /** Returns the user's answer if the call needs one. */
-type CallGuard = (name: CallName) => Promise<void> | undefined
+type CallGuard = (name: CallName, argument: unknown) => Promise<void> | undefined
 
 let current: Bridge | undefined
 let guard: CallGuard | undefined
@@ -34,7 +34,7 @@ export const changesCluster = (name: string, argument: unknown): boolean =>
 
 /** Calls the lab over the bridge. Rejects with a BridgeError, or with a CancelledCall. */
 export const call: typeof callUnasked = (name, argument) =>
-  guard?.(name)?.then(() => callUnasked(name, argument)) ?? callUnasked(name, argument)
+  guard?.(name, argument)?.then(() => callUnasked(name, argument)) ?? callUnasked(name, argument)
 
 /** Like `call`, for a caller that has already asked the user, or knows that nothing is lost. */
 export function callUnasked<N extends CallName>(name: N, argument: ArgumentOf<Calls[N]>): Promise<ResultOf<Calls[N]>> {

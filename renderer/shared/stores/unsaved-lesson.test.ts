@@ -30,6 +30,10 @@ test.each([
   ['lesson.openSubject', () => useLesson().openSubject('helm-rollback')],
   ['lesson.openDrill', () => useLesson().openDrill()],
   ['lesson.close', () => useLesson().leave()],
+  [
+    'remote.disconnect',
+    () => call('remote.disconnect', { lab: 'copy' }).catch((error) => useToasts().failure('It failed', error)),
+  ],
   ['cards.start', () => useCards().start('due')],
   ...['exam.start', 'exam.resume', 'exam.retry', 'quiz.show', 'files.openLesson', 'lab.switch', 'lab.create'].map(
     (name) => [name, () => call(name, {}).catch((error) => useToasts().failure('It failed', error))],

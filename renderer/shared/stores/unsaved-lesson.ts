@@ -19,6 +19,9 @@ const replacingCalls: ReadonlySet<CallName> = new Set<CallName>([
   'quiz.show',
 ])
 
+const replacesLesson = (name: CallName, argument: unknown): boolean =>
+  name === 'remote.disconnect' ? (argument as { lab?: string }).lab !== undefined : replacingCalls.has(name)
+
 export const leaveQuestion: Question = {
   title: 'Leave the lesson?',
   action: 'Leave',
@@ -28,7 +31,9 @@ export const leaveQuestion: Question = {
 
 /** Makes the window ask before any call that would replace a lesson that is not saved. */
 export function guardUnsavedLesson(lesson: () => LessonState | null | undefined): void {
-  guardCalls((name) => (replacingCalls.has(name) && hasUnsavedWork(lesson()) ? askToLeave() : undefined))
+  guardCalls((name, argument) =>
+    replacesLesson(name, argument) && hasUnsavedWork(lesson()) ? askToLeave() : undefined,
+  )
 }
 
 async function askToLeave(): Promise<void> {

@@ -42,7 +42,7 @@ async function submit({ submitter }: SubmitEvent): Promise<void> {
     return
   if (!confirmed) return showLabs()
   await (
-    lab.remote ? call('remote.disconnect', { lab: chosen }) : confirmed.call('lab.switch', { name: chosen })
+    lab.remote ? confirmed.call('remote.disconnect', { lab: chosen }) : confirmed.call('lab.switch', { name: chosen })
   ).catch(notOpened)
 }
 </script>

@@ -21,7 +21,8 @@ export const useCopy = defineStore('namespace-copy', () => {
       if (!signal.aborted) overlay.value ??= 'copy'
     },
     async open(): Promise<void> {
-      if (await askToLeaveLab()) await run(() => call('remote.disconnect', { lab: report.value!.lab }))
+      const confirmed = await askToLeaveLab()
+      if (confirmed) await run(() => confirmed.call('remote.disconnect', { lab: report.value!.lab }))
     },
   }
 })
