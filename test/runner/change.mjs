@@ -34,7 +34,10 @@ export function readChange(root) {
     ].filter(Boolean)
     const locks = [git('show', `${base}:package-lock.json`), readFileSync(join(root, 'package-lock.json'), 'utf8')]
     const [before, now] = locks.map(linterVersions)
-    return { files, changesLinters: before !== now || files.some((file) => /^(eslint\.config\.|\.prettier)/.test(file)) }
+    return {
+      files,
+      changesLinters: before !== now || files.some((file) => /^(eslint\.config\.|\.prettier)/.test(file)),
+    }
   } catch {
     return undefined
   }
@@ -54,5 +57,7 @@ export function lintBatches(root, change, pattern, everything) {
   const files = change.files.filter((file) => pattern.test(file) && existsSync(join(root, file)))
   // Windows limits a command line to 32,767 characters.
   const size = 300
-  return Array.from({ length: Math.ceil(files.length / size) }, (_, index) => files.slice(index * size, (index + 1) * size))
+  return Array.from({ length: Math.ceil(files.length / size) }, (_, index) =>
+    files.slice(index * size, (index + 1) * size),
+  )
 }

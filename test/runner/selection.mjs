@@ -8,6 +8,9 @@ import { importersIn } from './touched-tests.mjs'
 /** The sum of the durations that fits in CI beside the other tests. Four files run at a time. */
 export const budgetSeconds = 5_600
 
+/** How many of the tests that resemble a changed source run beside its rows, and how many if time is left. */
+const similarCounts = { likely: 6, possible: 20 }
+
 /** The table's row for every change. */
 export const everyChange = '.'
 
@@ -48,37 +51,56 @@ function neighboursOf(file, tests) {
 }
 
 /**
- * A list of tests for each row that the change touches, and for each changed file: those that use it, and those that
- * resemble it.
- *
- * @type {(changed: readonly string[], project: Project) => string[][]}
- */
-function touchedLists(changed, { tests, table, sources }) {
-  const paths = [...tests.keys()]
-  const importers = importersIn(sources)
-  const rows = [...table].filter(([folder]) => changed.some((file) => isWithin(file, folder)))
-  const users = changed.map((file) =>
-    /\.(ts|vue|mjs|md)$/.test(file)
-      ? [...usersOf(file, importers)].filter((user) => tests.has(user))
-      : neighboursOf(file, paths),
-  )
-  const similarTo = similarTestsIn(new Map([...sources].filter(([path]) => tests.has(path))))
-  const similar = changed.filter((file) => sources.has(file) && !isTestCode(file)).map((file) => similarTo(file, sources.get(file)))
-  return [...rows.map(([, patterns]) => patterns.flatMap((pattern) => matching(pattern, paths))), ...users, ...similar]
-}
-
-/**
- * Orders the tests so that any first part gives each list the same time, which it spends on its shortest tests.
+ * Orders the tests so that any first part gives each list the same time.
  *
  * @type {(lists: readonly string[][], secondsOf: (test: string) => number) => string[]}
  */
 function inTurns(lists, secondsOf) {
   const ends = lists.flatMap((list) => {
     let seconds = 0
-    const shortestFirst = [...new Set(list)].sort().sort((a, b) => secondsOf(a) - secondsOf(b))
-    return shortestFirst.map((test) => ({ test, seconds: (seconds += secondsOf(test)) }))
+    return list.map((test) => ({ test, seconds: (seconds += secondsOf(test)) }))
   })
   return ends.sort((a, b) => a.seconds - b.seconds).map(({ test }) => test)
+}
+
+/**
+ * The tests that a change can break, in the order in which they get time.
+ *
+ * @type {(changed: readonly string[], project: Project) => Set<string>}
+ */
+function touchedBy(changed, { tests, table, sources }) {
+  const paths = [...tests.keys()]
+  /** @type {(test: string) => number} */
+  const secondsOf = (test) => tests.get(test)
+  /** @type {(list: readonly string[]) => string[]} */
+  const shortestFirst = (list) => [...new Set(list)].sort().sort((a, b) => secondsOf(a) - secondsOf(b))
+  const edited = paths.filter((test) => changed.some((file) => isWithin(file, test)))
+  const rows = [...table]
+    .filter(([folder]) => changed.some((file) => isWithin(file, folder)))
+    .map(([, patterns]) => patterns.flatMap((pattern) => matching(pattern, paths)))
+  const importers = importersIn(sources)
+  const users = changed.map((file) =>
+    /\.(ts|vue|mjs|md)$/.test(file)
+      ? [...usersOf(file, importers)].filter((user) => tests.has(user))
+      : neighboursOf(file, paths),
+  )
+  const similarTo = similarTestsIn(
+    new Map(paths.filter((path) => sources.has(path)).map((path) => [path, sources.get(path)])),
+  )
+  const similar = changed
+    .filter((file) => sources.has(file) && !isTestCode(file))
+    .map((file) => similarTo(file, sources.get(file)))
+  return new Set([
+    ...shortestFirst(edited),
+    ...inTurns(
+      [...[...rows, ...users].map(shortestFirst), ...similar.map((list) => list.slice(0, similarCounts.likely))],
+      secondsOf,
+    ),
+    ...inTurns(
+      similar.map((list) => list.slice(0, similarCounts.possible)),
+      secondsOf,
+    ),
+  ])
 }
 
 /**
@@ -95,9 +117,7 @@ export function selectSlowTests(changed, turn, project, budget = budgetSeconds) 
   const paths = [...project.tests.keys()]
   /** @type {(test: string) => number} */
   const secondsOf = (test) => project.tests.get(test)
-  const files = changed ?? [...project.table.keys()]
-  const edited = paths.filter((test) => files.some((file) => isWithin(file, test)))
-  const touched = new Set([...inTurns([edited], secondsOf), ...inTurns(touchedLists(files, project), secondsOf)])
+  const touched = touchedBy(changed ?? [...project.table.keys()], project)
   const chosen = new Set([
     ...project.table.get(everyChange).flatMap((pattern) => matching(pattern, paths)),
     ...paths.filter((test) => shareOf(test) === turn % shareCount),

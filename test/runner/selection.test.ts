@@ -57,6 +57,14 @@ test('a changed test goes before shorter ones', () => {
   })
 })
 
+test('time that is left goes to the files that resemble a source less', () => {
+  const words = 'alpha bravo charlie delta echo foxtrot golf hotel'.split(' ')
+  const files = words.map((word) => slow(`z/${word}`))
+  const sources = new Map([...files.map((file) => [file, ''] as const), ['main/z.ts', words.join(' ')]])
+  const wide = { ...project, sources, tests: new Map(files.map((file) => [file, 1])) }
+  expect(selectSlowTests(['main/z.ts'], emptyTurn, wide).chosen.toSorted()).toEqual(files)
+})
+
 test('one rotation runs every test once, however little time there is', () => {
   const runs = turns.flatMap((turn) => selectSlowTests([], 100 + turn, project, 0).chosen)
   const isRotated = (path) => path !== slow('e2e/always')

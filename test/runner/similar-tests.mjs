@@ -3,9 +3,6 @@
  * reaches a small source through a whole cluster, where neither an import nor a row for its folder shows that.
  */
 
-/** How many tests a changed source adds. */
-const count = 6
-
 /** @type {(text: string) => Set<string>} Whole names, such as `throttled_usec`, and the words in them. */
 function wordsIn(text) {
   const code = text.replace(/^import [^']*'.*/gm, '')
@@ -38,6 +35,5 @@ export function similarTestsIn(tests) {
       .map(([test, score]) => ({ test, cosine: score / Math.sqrt(squaredLengths.get(test)) }))
       .filter(({ cosine }) => cosine > 0)
       .sort((a, b) => b.cosine - a.cosine)
-      .slice(0, count)
       .map(({ test }) => test)
 }

@@ -30,7 +30,9 @@ export function readSlowTests(root) {
 /** @type {(pattern: string, tests: readonly string[]) => string[]} */
 export function matching(pattern, tests) {
   const isMatch = picomatch([pattern, `${pattern}/**`])
-  return tests.filter((path) => isMatch(path.replace(lessonsFolder, 'lesson/').replace(/^test\/|\.slow\.test\.ts$/g, '')))
+  return tests.filter((path) =>
+    isMatch(path.replace(lessonsFolder, 'lesson/').replace(/^test\/|\.slow\.test\.ts$/g, '')),
+  )
 }
 
 /** @type {() => Map<string, string[]>} The patterns of each row, by its folder. */
