@@ -13,8 +13,8 @@ export const csi: Addon = {
   catalogue: { 'volume-snapshots': volumeSnapshotsEntry },
   programs: {
     'csi-disk-driver': () => lazyProgram(async () => (await import('./drivers/disk-driver.ts')).diskDriver),
-    'csi-hostpath-driver': ({ machine }) =>
-      lazyProgram(async () => (await import('./drivers/hostpath-driver.ts')).hostPathDriver(machine)),
+    'csi-hostpath-driver': (node) =>
+      lazyProgram(async () => (await import('./drivers/hostpath-driver.ts')).hostPathDriver(node)),
     'csi-liveness-probe': () => lazyProgram(async () => (await import('./liveness-probe.ts')).csiLivenessProbe),
     'csi-node-driver-registrar': () =>
       lazyProgram(async () => (await import('./node-driver-registrar.ts')).nodeDriverRegistrar),

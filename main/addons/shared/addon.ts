@@ -85,6 +85,8 @@ export interface AddonNode {
   /** Like `podProgram`, on the machine's network. Only one process can have the name. */
   componentProgram(name: string, start: StartComponent): Program
   setIdleUsage(context: ProcessContext, usage: IdleUsage): void
+  /** Saves the node's files before any API client sees what follows, so that a crash cannot keep only the latter. */
+  saveFiles(): void
   /** Shows in the window which of a program's settings are not simulated, until the scope closes. */
   warnNotSimulated(scope: Scope, program: string, settings: readonly string[]): void
 }

@@ -1,10 +1,10 @@
 /** What drafted policies would change, judged as the nodes judge a connection. */
+import { unenforcedNodes } from '../../api/kinds/networking/policy-enforcement.ts'
 import type { SeenCall } from '../../../preload/contract/evidence.ts'
 import type { Pod } from '../../api/generated/types.ts'
 import { internetAddress } from '../../api/machinery/internet.ts'
 import { containersOf, targetPortOf } from '../../api/machinery/pod.ts'
 import { workloadKey } from '../../api/machinery/workloads.ts'
-import { unenforcedIn } from '../diagnosis/calls/policy.ts'
 import { addressPeer, decide, droppedAt, PolicySet, type PeerGroup, type Port } from '../diagnosis/judges/policies.ts'
 import type { Snapshot, Stored } from '../diagnosis/snapshot.ts'
 import { nameKey, referenceTo, type ObjectReference } from '../objects/object.ts'
@@ -100,7 +100,7 @@ function keptBy({ policies }: PolicyDraft, snapshot: Snapshot): Stored<'NetworkP
 
 function endFinder(draft: PolicyDraft, snapshot: Snapshot): (name: string, at: Pod | string) => End {
   const namespaces = snapshot.list('Namespace')
-  const unenforced = unenforcedIn(snapshot)
+  const unenforced = unenforcedNodes(snapshot.sources.evidence()?.networkPlugins)
   const setOf = (list: PolicyDraft['policies']): PolicySet => new PolicySet(list, namespaces, [], unenforced)
   const [now, alone] = [setOf(snapshot.list('NetworkPolicy')), new PolicySet(draft.policies, namespaces)]
   const after = setOf([...keptBy(draft, snapshot), ...draft.policies])

@@ -7,7 +7,7 @@ import { conditionOf } from '../../../main/api/machinery/conditions.ts'
 import { cpuMillis } from '../../../main/api/machinery/quantity.ts'
 import { openApiListener } from '../../../main/cluster-thread/listeners/api-listener.node.ts'
 import { createPki } from '../../../main/control-plane/apiserver/pki/pki.node.ts'
-import { Kubectl, realKubectl } from '../../../main/control-plane/apiserver/testing/real-kubectl.node.ts'
+import { Kubectl, realKubectl } from '../../support/real-kubectl.ts'
 import { bootedLab } from '../support/simulated-lab.ts'
 
 interface Usage {

@@ -6,9 +6,9 @@ import {
   type VolumeCapability,
 } from '../../../api/contracts/csi.ts'
 import type { CommandLine } from '../../../api/machinery/command-line.ts'
-import type { Machine } from '../../../kernel/machine.ts'
 import { sizeOf } from '../../../programs/lib/options.ts'
 import type { ProcessContext, Program } from '../../../node/runtime/processes/program.ts'
+import type { AddonNode } from '../../shared/addon.ts'
 import { serveDriver } from '../../shared/csi-socket.ts'
 import { withFlags } from '../../shared/flags.ts'
 import { hostPathDriverUsage } from './flags.ts'
@@ -22,9 +22,9 @@ const ephemeralBytes = 100 * 1_048_576
  * SIG Storage's hostpath CSI driver. Volumes are directories on its node, or files used as block devices. Follows the
  * real driver's errors, flags and file layout. Not modelled: per-kind storage capacity and group snapshots.
  */
-export const hostPathDriver = (machine: Machine): Program =>
+export const hostPathDriver = (node: AddonNode): Program =>
   withFlags(hostPathDriverUsage, async (context, flags) => {
-    const driver = new HostPathDriver(context, machine, flags)
+    const driver = new HostPathDriver(context, node, flags)
     serveDriver(context, flags, driver.service)
     await context.untilSignal('TERM', 'INT')
     return 0
@@ -37,12 +37,12 @@ class HostPathDriver {
   readonly #volumes: HostPathVolumes
   readonly #flag: (name: string, fallback: string) => string
 
-  constructor(context: ProcessContext, machine: Machine, flags: CommandLine) {
+  constructor(context: ProcessContext, node: AddonNode, flags: CommandLine) {
     this.#context = context
     this.#flag = (name, fallback) => flags.text(name) ?? fallback
     this.#name = this.#flag('drivername', 'hostpath.csi.k8s.io')
     this.#nodeId = this.#flag('nodeid', '')
-    this.#volumes = new HostPathVolumes(context, machine, this.#flag('statedir', '/csi-data-dir'))
+    this.#volumes = new HostPathVolumes(context, node, this.#flag('statedir', '/csi-data-dir'))
   }
 
   get service(): ReturnType<typeof csiService> {

@@ -1,9 +1,8 @@
 import { RpcError, type ContentSource } from '../../../api/contracts/csi.ts'
-import type { Machine } from '../../../kernel/machine.ts'
 import { BlockInode } from '../../../node/runtime/files/inode.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import { copyOf } from '../../../node/runtime/network-disks.ts'
-import { runtimeState } from '../../../node/runtime/state.ts'
+import type { AddonNode } from '../../shared/addon.ts'
 
 export interface HostPathVolume {
   readonly volName: string
@@ -40,14 +39,14 @@ interface State {
  */
 export class HostPathVolumes {
   readonly #context: ProcessContext
-  readonly #machine: Machine
+  readonly #node: AddonNode
   readonly #directory: string
   readonly #volumes = new Map<string, HostPathVolume>()
   readonly #snapshots = new Map<string, HostPathSnapshot>()
 
-  constructor(context: ProcessContext, machine: Machine, directory: string) {
+  constructor(context: ProcessContext, node: AddonNode, directory: string) {
     this.#context = context
-    this.#machine = machine
+    this.#node = node
     this.#directory = directory
     const { files } = context
     if (!files.exists(directory)) files.makeDirectory(directory, { parents: true })
@@ -155,6 +154,6 @@ export class HostPathVolumes {
     const state: State = { volumes: this.list(), snapshots: this.snapshots() }
     this.#context.files.write(this.#stateFile, `${JSON.stringify(state)}\n`, { mode: 0o600 })
     // The API records the driver's answer next, and a crash must not leave a PersistentVolume without its directory.
-    runtimeState(this.#machine).kept.markEdited()
+    this.#node.saveFiles()
   }
 }

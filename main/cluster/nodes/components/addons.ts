@@ -2,6 +2,7 @@ import type { AddonNode } from '../../../addons/shared/addon.ts'
 import { addonPrograms } from '../../../addons/table.ts'
 import type { Program, ProgramLookup } from '../../../node/runtime/processes/program.ts'
 import { componentProgram, podProgram, setIdleUsage } from './component-programs.ts'
+import { runtimeState } from '../../../node/runtime/state.ts'
 import { settingWarnings } from './setting-warnings.ts'
 import type { NodeContext } from './node-context.ts'
 
@@ -14,6 +15,7 @@ export function addonProgramsOf({ machine, network, options }: NodeContext): Pro
     podProgram: (name, start, usage) => podProgram(machine, name, start, usage),
     componentProgram: (name, start) => componentProgram(machine, name, start),
     setIdleUsage,
+    saveFiles: () => runtimeState(machine).kept.markEdited(),
     warnNotSimulated: (scope, program, settings) => settingWarnings(machine).set(scope, program, settings),
   }
   const created = new Map<string, Program>()

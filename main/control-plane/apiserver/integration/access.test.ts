@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { createPki, issueClientCertificate, kubeconfigText } from '../pki/pki.node.ts'
 import type { DevServer } from '../testing/dev-server.node.ts'
 import { startDevServer } from '../testing/dev-server.node.ts'
-import { Kubectl, realKubectl } from '../testing/real-kubectl.node.ts'
+import { Kubectl, realKubectl } from '../../../../test/support/real-kubectl.ts'
 
 const binary = realKubectl()
 

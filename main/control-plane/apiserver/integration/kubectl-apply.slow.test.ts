@@ -4,7 +4,7 @@ import type { ManagedFieldsEntry } from '../../../api/generated/types.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import type { DevServer } from '../testing/dev-server.node.ts'
 import { startDevServer } from '../testing/dev-server.node.ts'
-import { Kubectl, realKubectl } from '../testing/real-kubectl.node.ts'
+import { Kubectl, realKubectl } from '../../../../test/support/real-kubectl.ts'
 
 const binary = realKubectl()
 const deployment = (name: string, replicas: number | undefined, image = 'nginx'): string =>

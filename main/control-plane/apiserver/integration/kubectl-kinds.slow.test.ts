@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { DevServer } from '../testing/dev-server.node.ts'
 import { startDevServer } from '../testing/dev-server.node.ts'
-import { Kubectl, realKubectl } from '../testing/real-kubectl.node.ts'
+import { Kubectl, realKubectl } from '../../../../test/support/real-kubectl.ts'
 import { storageAndPolicyYaml } from '../testing/storage-and-policy.ts'
 
 const binary = realKubectl()

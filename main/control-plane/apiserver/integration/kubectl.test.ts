@@ -5,7 +5,7 @@ import { until } from '../../../../test/support/until.ts'
 import type { DevServer } from '../testing/dev-server.node.ts'
 import { startDevServer } from '../testing/dev-server.node.ts'
 import { fakeNode, podOnFakeNode, startFakeKubelet } from '../testing/fake-kubelet.ts'
-import { Kubectl, realKubectl } from '../testing/real-kubectl.node.ts'
+import { Kubectl, realKubectl } from '../../../../test/support/real-kubectl.ts'
 
 const binary = realKubectl()
 const deployment = (image: string): string =>

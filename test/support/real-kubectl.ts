@@ -3,8 +3,8 @@ import { spawn } from 'node:child_process'
 import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { realKubectl as unpackKubectl } from '../../../../test/parity/real-tools.ts'
-import { has } from '../../../../test/support/host.ts'
+import { realKubectl as unpackKubectl } from '../parity/real-tools.ts'
+import { has } from './host.ts'
 
 /** Returns the binary's path, or undefined where it cannot run. */
 export function realKubectl(): string | undefined {
