@@ -7,6 +7,7 @@ import { reportOf } from '../../../main/explain/problems/report.ts'
 import { Snapshot } from '../../../main/explain/diagnosis/snapshot.ts'
 import { Survey } from '../../../main/explain/observer/health/survey.ts'
 import { naming } from '../../support/facts.ts'
+import { runInSequence } from '../../support/sequence.ts'
 import { readApplications } from './mutants/application.ts'
 import { breakage } from './mutants/ground-truth.ts'
 import { TrialLab } from './mutants/trial-lab.ts'
@@ -18,6 +19,8 @@ const apply = (object: object): string => `echo '${JSON.stringify(object)}' | ku
 const patch = (object: string, path: string, value: unknown): string =>
   `kubectl patch ${object} --type=json -p '${JSON.stringify([{ op: 'add', path, value }])}'`
 const rollout = 'kubectl -n shop set env deployment/orders LOG_LEVEL=debug'
+
+runInSequence()
 
 /** For the test of wording. */
 const causes: Record<string, string> = {}
