@@ -11,7 +11,7 @@ export async function axeViolations(
   rules: axe.RunOptions = { runOnly: ['wcag2a', 'wcag2aa'] },
 ): Promise<string[]> {
   if (!(await page.evaluate("'axe' in window"))) await page.evaluate(axe.source)
-  const args = JSON.stringify([scope, { ...rules, reporter: 'no-passes' }])
+  const args = JSON.stringify([scope, { ...rules, resultTypes: ['violations'] }])
   const { violations } = await page.evaluate<axe.AxeResults>(`axe.run(...${args})`)
   return violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id} ${node.html}: ${node.failureSummary}`))
 }
