@@ -54,13 +54,19 @@ async function deploy(lab: SimulatedLab): Promise<void> {
 
 test('a branch replays the application, and goes on from its state', { timeout: 120_000 }, async () => {
   const [live, branch] = [createLab({ workers: 1, digest: true }), createLab({ workers: 1, digest: true })]
+  // On a busy computer, a script takes long enough to be throttled. A branch replays that duration.
+  const readings = []
+  live.cluster.kernel.readings.onReading = (reading) => void readings.push(reading)
   live.cluster.boot()
   await deploy(live)
   const log = await ask(live, 'pods/web/log')
+  branch.cluster.kernel.readings.startReplay(readings)
   branch.cluster.boot()
   replayRun(branch.cluster, live.cluster.kernel.inputs.recorded)
   await branch.cluster.kernel.runUntil(live.cluster.kernel.now())
   expect(branch.fingerprint()).toEqual(live.fingerprint())
+  expect(branch.cluster.kernel.readings.mismatch).toBeUndefined()
+  branch.cluster.kernel.readings.endReplay()
   expect(log).toMatch(/^\d+ 0\.\d+ [\da-f-]{36}\n/)
   expect(await ask(branch, 'pods/web/log')).toContain(log)
   expect(await ask(branch, 'pods/web/proxy/')).toBe('visit 2')
