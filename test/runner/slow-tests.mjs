@@ -9,7 +9,7 @@ import { isSlow, testFiles } from './test-files.mjs'
 export const lessonsFolder = 'resources/lessons/'
 
 /** The mean time of all of a lesson's answers, measured as the durations are. */
-const lessonSeconds = 40
+const lessonSeconds = 60
 
 /** These files play the lessons that were chosen, so they take no time of their own. */
 export const lessonPlayers = [1, 2, 3, 4].map((part) => `test/lessons/part-${part}.slow.test.ts`)
