@@ -1,10 +1,12 @@
+import type { Span } from '../../preload/contract/terminal-marks.ts'
 import { noteText, type NoteOptions } from '../kernel/not-simulated.ts'
 import type { HostPaths } from './host-paths.ts'
 
 /** A command's standard streams. Tests supply their own. */
 export interface Streams {
-  out(text: string | Uint8Array): void
-  err(text: string): void
+  /** `spans` is called only if a terminal that takes marks shows the text. */
+  out(text: string | Uint8Array, spans?: () => readonly Span[]): void
+  err(text: string, spans?: () => readonly Span[]): void
   /** Present on a simulated node. Call the function `notSimulated` instead. */
   note?(feature: string, instead: string, options?: NoteOptions): void
   /** Present on a simulated node. Receives the error that ends the command, for a hint. */

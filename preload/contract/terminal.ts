@@ -1,3 +1,5 @@
+import type { MarkedOutput } from './terminal-marks.ts'
+
 /**
  * A `shell` is the user's own shell on the host (node-pty) with the lab's commands first on its PATH; `node` is a login
  * on a simulated machine; `container` is `kubectl exec -it`. A session lasts until its program exits or it is closed.
@@ -28,7 +30,7 @@ export interface TerminalSession {
 
 export type TerminalEvent =
   /** `replay` marks output that was shown before, so terminal queries in it must not be answered again. */
-  | { readonly type: 'data'; readonly data: string; readonly replay?: boolean }
+  | ({ readonly type: 'data'; readonly replay?: boolean } & MarkedOutput)
   /** The last event: the program exited. */
   | { readonly type: 'exit'; readonly exitCode: number }
 

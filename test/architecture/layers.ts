@@ -33,7 +33,9 @@ const topics = 'preload/contract/topics'
 const failures = 'preload/contract/object-failure.ts'
 /** Marks the names in a component's reasons. It imports nothing. */
 const markedText = 'main/text/marked-text.ts'
-const base = ['main/kernel', 'main/api/machinery', 'main/api/generated', topics, failures, markedText]
+/** What a terminal's output means. */
+const terminalMarks = ['preload/contract/terminal-marks.ts', 'main/text/marked-output.ts']
+const base = ['main/kernel', 'main/api/machinery', 'main/api/generated', topics, failures, markedText, ...terminalMarks]
 const api = [...base, 'main/api/kinds', 'main/api/client', 'main/api/cel', 'main/api/workloads']
 /** The parts of the API that the window may import too. */
 const apiDeclarations = ['main/api/kinds', 'main/api/workloads', 'main/api/machinery', 'main/api/generated']
@@ -72,7 +74,7 @@ const addons = [
   'main/node/runtime/network-disks.ts',
   'main/programs',
 ]
-const nodeCommands = ['main/kernel', 'main/api', 'main/node', 'main/programs', 'main/node-commands']
+const nodeCommands = [...terminalMarks, 'main/kernel', 'main/api', 'main/node', 'main/programs', 'main/node-commands']
 const simulation = [...nodeCommands, 'main/control-plane']
 /** What the rest of the product sees of the add-ons: never an add-on's folder. */
 const addonTable = ['shared/addon.ts', 'shared/installer.ts', 'shared/object-client.ts', 'table.ts'].map(

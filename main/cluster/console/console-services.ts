@@ -1,3 +1,4 @@
+import type { Mark } from '../../../preload/contract/terminal-marks.ts'
 import type { TrafficScore } from '../../../preload/contract/traffic.ts'
 import type { Cluster } from '../cluster.ts'
 import { notifying, openGate } from '../../kernel/output-gate.ts'
@@ -12,7 +13,7 @@ import { commandRunner, type CommandResult, type NodeCommand } from './run-comma
 export type { FinishedCommand }
 
 export type LoginEvent =
-  | { readonly type: 'output'; readonly bytes: Uint8Array }
+  | { readonly type: 'output'; readonly bytes: Uint8Array; readonly marks?: readonly Mark[] }
   | { readonly type: 'unreachable'; readonly reason: string }
   /** Output is held back, because the host's disk refuses writes. */
   | { readonly type: 'blocked'; readonly message: string }
@@ -73,7 +74,7 @@ export function withConsoleServices(cluster: Cluster, services: Services, publis
     const send = (event: LoginEvent): void => gate(() => emit(event))
     cluster.inputs.enter(consoleLabel, open, () =>
       sessions.apply(open, {
-        onOutput: (_, bytes) => send({ type: 'output', bytes: new Uint8Array(bytes) }),
+        onOutput: (_, bytes, marks) => send({ type: 'output', bytes: new Uint8Array(bytes), ...(marks && { marks }) }),
         onExit: (exitCode, lost) => send({ type: 'exit', exitCode, lost }),
       }),
     )

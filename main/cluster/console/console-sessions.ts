@@ -1,3 +1,4 @@
+import type { Mark } from '../../../preload/contract/terminal-marks.ts'
 import type { HostSession } from '../../node-commands/host/session.ts'
 import { decodeBase64 } from '../../api/machinery/codec/base64.ts'
 import type { Cluster } from '../cluster.ts'
@@ -24,6 +25,8 @@ export interface ConsoleOpen {
   readonly term?: string
   /** The window shows the terminal. */
   readonly isInWindow?: boolean
+  /** The window draws marks, and Tab's list. An exam has a plain terminal. */
+  readonly takesMarks?: boolean
   /** The directory to start in; the home directory if absent or missing. */
   readonly cwd?: string
   /** Flow control: programs block while this many bytes of terminal output are unacknowledged. */
@@ -42,7 +45,7 @@ export type ConsoleInput =
 
 /** Receives a session's output and exit code. Called inside events. */
 export interface ConsoleListener {
-  onOutput(stream: 'stdout' | 'stderr', bytes: Uint8Array): void
+  onOutput(stream: 'stdout' | 'stderr', bytes: Uint8Array, marks?: readonly Mark[]): void
   onExit(exitCode: number, lost: boolean): void
 }
 
@@ -102,11 +105,13 @@ export class ConsoleSessions {
     let ended = false
     if (open.windowBytes) this.#credit.set(open.id, open.windowBytes)
     const session = host.login(open, {
-      onOutput: (stream, bytes) => {
+      onOutput: (stream, bytes, _, marks) => {
+        // Marks stay out of the digest, which hashes even an empty write.
+        if (marks && bytes.length === 0) return listener.onOutput(stream, bytes, marks)
         this.#cluster.kernel.digest.addBytes(bytes)
         this.#addCredit(open.id, -bytes.length)
         this.#cluster.reconcileEtcdFiles()
-        listener.onOutput(stream, bytes)
+        listener.onOutput(stream, bytes, marks)
       },
       onExit: (exitCode, lost) => {
         ended = true

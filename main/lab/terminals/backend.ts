@@ -1,3 +1,5 @@
+import type { Mark } from '../../../preload/contract/terminal-marks.ts'
+
 export interface TerminalSize {
   readonly columns: number
   readonly rows: number
@@ -16,7 +18,7 @@ export interface Backend {
 }
 
 export interface BackendListener {
-  onData(data: string): void
+  onData(data: string, marks?: readonly Mark[]): void
   onExit(exitCode: number): void
 }
 

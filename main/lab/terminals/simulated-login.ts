@@ -1,3 +1,4 @@
+import { withCarriageReturns } from '../../text/marked-output.ts'
 import { BridgeError } from '../../../preload/contract/bridge.ts'
 import type { TerminalTarget } from '../../../preload/contract/terminal.ts'
 import type { ConsoleBridge, LoginEvent, LoginInput } from '../../cluster/console/console-services.ts'
@@ -96,6 +97,7 @@ export class SimulatedLogin implements Backend {
         id: this.#id,
         tty: true,
         isInWindow: true,
+        takesMarks: !this.#isExam,
         stdin: true,
         windowBytes,
         ...this.#size,
@@ -119,7 +121,8 @@ export class SimulatedLogin implements Backend {
     this.#state = 'connected'
     this.#lastReason = ''
     this.#unacknowledged += event.bytes.length
-    this.#listener.onData(this.#decoder.decode(event.bytes, { stream: true }))
+    const data = this.#decoder.decode(event.bytes, { stream: true })
+    this.#listener.onData(data, event.marks && withCarriageReturns(event.marks, data))
     this.#acknowledge()
   }
 
@@ -131,7 +134,7 @@ export class SimulatedLogin implements Backend {
 
   #lost(reason: string): void {
     this.#disconnect()
-    if (this.#state === 'connected') this.#listener.onData(restoreScreen)
+    if (this.#state === 'connected') this.#listener.onData(restoreScreen, [[0, 0, { type: 'lost' }]])
     if (this.#target.kind === 'container') {
       // Its command must not run again unasked, and the pod may be a different one by now.
       this.#state = 'awaiting-enter'

@@ -72,9 +72,9 @@ export class Terminals {
     const output = new TerminalOutput((paused) => session?.backend.setPaused(paused))
     const screen = new ScreenMode()
     const listener: BackendListener = {
-      onData: (data) => {
+      onData: (data, marks) => {
         screen.read(data)
-        output.push(data)
+        output.push(data, marks)
         if (session) showNotice(session)
       },
       onExit: (exitCode) => {

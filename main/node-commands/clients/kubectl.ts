@@ -39,9 +39,9 @@ export function machineKubectl(host: () => Host, publish?: PublishPort): Program
     const { streams, flushed } = contextStreams(context)
     const root = { ...rootCommand, subcommands: rootCommand.subcommands!.map(onNode) }
     let missingNode: string | undefined
-    const err = (text: string): void => {
+    const err: typeof streams.err = (text, spans) => {
       missingNode ??= localClusterNodeNotFound.exec(text)?.[1]
-      streams.err(text)
+      streams.err(text, spans)
     }
     const code = await runKubectl(
       root,

@@ -1,3 +1,4 @@
+import type { Span } from '../../../preload/contract/terminal-marks.ts'
 import type { Environment, Pace, Streams } from '../../cli/streams.ts'
 import { encodeBytes } from '../../kernel/byte-text.ts'
 import { joinBytes } from '../../kernel/bytes.ts'
@@ -17,25 +18,27 @@ export function contextStreams(context: ProcessContext): {
   readonly flushed: () => Promise<void>
 } {
   let writing: Promise<void> = Promise.resolve()
-  const write = (descriptor: number, data: string | Uint8Array): void => {
+  const write = (descriptor: number, data: string | Uint8Array, spans?: () => readonly Span[]): void => {
     const file = context.descriptors[descriptor]
+    const marks = file?.terminal?.takesMarks ? spans?.() : undefined
     // Write to a terminal directly: the CLI code cannot wait on backpressure, so a queue here would grow without limit.
-    if (file?.terminal && !context.stoppedBy) void file.write(typeof data === 'string' ? encodeBytes(data) : data)
-    else writing = writing.then(() => context.write(descriptor, data))
+    if (file?.terminal && !context.stoppedBy)
+      void file.write(typeof data === 'string' ? encodeBytes(data) : data, marks)
+    else writing = writing.then(() => context.write(descriptor, data, marks))
   }
   const terminal = context.descriptors[1]?.terminal
   const outcome = outcomeOf(context)
   return {
     flushed: () => writing,
     streams: {
-      out(text) {
+      out(text, spans) {
         outcome.hasOutput ||= text.length > 0
-        write(1, text)
+        write(1, text, spans)
       },
       failed: (error) => void (outcome.error = error),
-      err(text) {
+      err(text, spans) {
         context.command?.onError?.(text)
-        write(2, text)
+        write(2, text, spans)
       },
       note: (feature, instead, options) => context.notSimulated(feature, instead, options),
       readInput: async () => (outcome.input = await readToEnd(context.stdin, 'standard input')),

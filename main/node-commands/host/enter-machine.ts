@@ -1,3 +1,4 @@
+import type { Mark } from '../../../preload/contract/terminal-marks.ts'
 import type { Terminal } from '../../node/runtime/processes/terminal.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import type { Host } from './host.ts'
@@ -24,9 +25,10 @@ export function runSession(
   return new Promise((resolve) => {
     let unwritten = 0
     // Backpressure: a remote program must not print faster than the local terminal reads.
-    const relay = async (descriptor: number, bytes: Uint8Array): Promise<void> => {
+    const relay = async (descriptor: number, bytes: Uint8Array, marks?: readonly Mark[]): Promise<void> => {
+      if (marks && bytes.length === 0) return context.descriptors[descriptor]?.write(bytes, marks)
       session.terminal?.setBlocked(unwritten > unwrittenBytesMax)
-      await context.write(descriptor, bytes)
+      await context.write(descriptor, bytes, marks)
       unwritten -= bytes.length
       session.terminal?.setBlocked(unwritten > unwrittenBytesMax)
     }
@@ -36,16 +38,18 @@ export function runSession(
         files: host.filesFor(context),
         tty: terminal !== undefined,
         ...(terminal ? { columns: terminal.columns, rows: terminal.rows, isInWindow: terminal.isInWindow } : {}),
+        // With its output in a pipe, the remote shell's list would be drawn nowhere.
+        takesMarks: context.descriptors[1]?.terminal?.takesMarks ?? false,
         term: context.env.get('TERM') ?? 'xterm',
         stdin: true,
         actor: context.actor,
       },
       {
-        onOutput: (stream, bytes, note) => {
+        onOutput: (stream, bytes, note, marks) => {
           if (note) return void context.clock.after(0, () => context.relayNote(note))
           const text = terminal ? withoutCarriageReturns(bytes) : bytes
           unwritten += text.length
-          context.clock.after(0, () => void relay(stream === 'stdout' ? 1 : 2, text))
+          context.clock.after(0, () => void relay(stream === 'stdout' ? 1 : 2, text, marks))
         },
         onExit: (code, lost) =>
           context.clock.after(0, () => {

@@ -1,3 +1,4 @@
+import type { Mark } from '../../../preload/contract/terminal-marks.ts'
 import type { RunningProcess } from '../../kernel/machine.ts'
 import type { FileSystem } from '../../node/runtime/files/file-system.ts'
 import { asOutput, NoteOutput } from '../../node/runtime/processes/note-output.ts'
@@ -29,6 +30,8 @@ export interface LoginOptions {
   readonly term?: string
   /** The window shows the terminal. */
   readonly isInWindow?: boolean
+  /** See `Terminal.takesMarks`. */
+  readonly takesMarks?: boolean
   /** The directory to start in; the home directory if absent or missing. */
   readonly cwd?: string
   /** Whether standard input is open. */
@@ -44,7 +47,7 @@ export interface LoginOptions {
 /** Receives a session's output and exit code. Called inside events. */
 export interface SessionListener {
   /** `note` is set if the bytes are a "not simulated" note. */
-  onOutput(stream: 'stdout' | 'stderr', bytes: Uint8Array, note?: string): void
+  onOutput(stream: 'stdout' | 'stderr', bytes: Uint8Array, note?: string, marks?: readonly Mark[]): void
   /** `lost` is true if the machine or its sshd went down before the program exited. */
   onExit(exitCode: number, lost: boolean): void
 }
@@ -79,9 +82,9 @@ export class HostSession {
     if (isUsers) this.#lines = new LineReporter(host, options.command !== undefined && options.from !== undefined)
     if (options.tty)
       this.terminal = new Terminal(
-        (bytes) => {
+        (bytes, marks) => {
           this.#capture.add(bytes)
-          this.#output('stdout', bytes)
+          this.#output('stdout', bytes, undefined, marks)
         },
         (group, signal) => this.processes.signalGroup(group, signal),
       )
@@ -124,6 +127,7 @@ export class HostSession {
       this.terminal.columns = options.columns ?? 80
       this.terminal.rows = options.rows ?? 24
       this.terminal.isInWindow = options.isInWindow ?? false
+      this.terminal.takesMarks = options.takesMarks ?? false
       this.terminal.onCommandLine = (text) => {
         const event: LineStart = { name: 'line-start', machine: facts.machine.name, text }
         if (actor === 'user') facts.machine.kernel.trace.emit(0, event)
@@ -225,8 +229,8 @@ export class HostSession {
     return { read: () => undefined, write: (bytes) => this.#output(stream, bytes), retain: () => {}, release: () => {} }
   }
 
-  #output(stream: 'stdout' | 'stderr', bytes: Uint8Array, note?: string): void {
-    if (!this.#over) this.#listener.onOutput(stream, bytes.slice(), note)
+  #output(stream: 'stdout' | 'stderr', bytes: Uint8Array, note?: string, marks?: readonly Mark[]): void {
+    if (!this.#over) this.#listener.onOutput(stream, bytes.slice(), note, marks)
   }
 
   #end(exitCode: number, lost: boolean): void {

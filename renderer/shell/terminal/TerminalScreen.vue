@@ -12,6 +12,7 @@ import { useLesson } from '../../shared/stores/lessons.ts'
 import { isPresenting, presentationScale } from '../../shared/stores/presenting.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
+import { useShells } from '../../shared/stores/shells.ts'
 import { labelOf, useTerminals } from '../../shared/stores/terminals.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { copyText, readClipboard } from '../../shared/design/clipboard.ts'
@@ -22,6 +23,7 @@ import { useCommandStart } from './command-start.ts'
 import { useConnection } from './connection.ts'
 import { emptyPromptMachine } from './empty-prompt.ts'
 import { useTerminalKeys } from './keys.ts'
+import { MarkedWriter } from './marked-writer.ts'
 import { useNeededHeight } from './needed-height.ts'
 import PinnedLines from './PinnedLines.vue'
 import TerminalMenu from './TerminalMenu.vue'
@@ -61,7 +63,11 @@ terminal.loadAddon(new Unicode11Addon())
 terminal.unicode.activeVersion = '11'
 const notResized = reportFailure('The terminal was not resized', 'not-found', 'unsupported')
 
-useConnection(terminal, props.session)
+const writer = new MarkedWriter(terminal)
+const shells = useShells()
+writer.onMoment((moment, isReplay) => shells.take(props.session.id, moment, isReplay))
+onBeforeUnmount(() => shells.prompts.delete(props.session.id))
+useConnection(terminal, writer, props.session)
 useTerminalKeys(terminal)
 useWebLinks(terminal)
 const commandStart = useCommandStart(terminal, props.session.id)

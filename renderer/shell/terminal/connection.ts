@@ -4,12 +4,13 @@ import { reportFailure } from '../../shared/stores/report-failure.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { useEvents } from '../../shared/bridge/stream.ts'
+import type { MarkedWriter } from './marked-writer.ts'
 
 /** Well below the lab's limit on unacknowledged output. */
 const acknowledgeEvery = 2048
 
 /** Connects xterm.js to a session: sends input, and writes and acknowledges output. */
-export function useConnection(terminal: Terminal, session: TerminalSession): void {
+export function useConnection(terminal: Terminal, writer: MarkedWriter, session: TerminalSession): void {
   const terminals = useTerminals()
   const { id } = session
   const viewer = crypto.getRandomValues(new Uint32Array(2)).join('-')
@@ -36,7 +37,7 @@ export function useConnection(terminal: Terminal, session: TerminalSession): voi
         return
       }
       if (event.replay) replaying = true
-      terminal.write(event.data, () => {
+      writer.write(event, event.replay === true, () => {
         if (event.replay) replaying = false
         drawn += event.data.length
         if (drawn < acknowledgeEvery) return

@@ -1,4 +1,5 @@
 import type { ITheme } from '@xterm/xterm'
+import { firstToneColour, toneColours } from './tones.ts'
 
 const dark: ITheme = {
   black: '#1b1f27',
@@ -44,6 +45,8 @@ export function terminalTheme(): ITheme {
   const base = document.documentElement.dataset['theme'] === 'light' ? light : dark
   return {
     ...base,
+    // It starts at colour 16, and a hole keeps xterm.js's own colour.
+    extendedAnsi: new Array<string>(firstToneColour - 16).concat(Object.values(toneColours).map(token)),
     background: token('--depth-1'),
     foreground: token('--text'),
     cursor: token('--accent'),

@@ -1,3 +1,4 @@
+import type { Mark } from '../../../../preload/contract/terminal-marks.ts'
 import type { FileInode } from '../files/inode.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -39,8 +40,8 @@ export class AbandonableReader implements Reader {
 export interface OpenFile {
   /** Reads up to `limit` bytes. Returns undefined at EOF. */
   read(limit?: number, reader?: Reader): Promise<Uint8Array | undefined> | Uint8Array | undefined
-  /** Resolves when the buffer has space again. Throws BrokenPipe if there are no readers. */
-  write(bytes: Uint8Array): Promise<void> | void
+  /** Resolves when the buffer has space again. Throws BrokenPipe if there are no readers. Only a terminal takes marks. */
+  write(bytes: Uint8Array, marks?: readonly Mark[]): Promise<void> | void
   readonly terminal?: Terminal
   readonly writesToPipe?: boolean
   /** Whether the file has a position, as regular files do. */

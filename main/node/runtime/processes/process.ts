@@ -1,3 +1,4 @@
+import type { Mark } from '../../../../preload/contract/terminal-marks.ts'
 import type { DataLayout } from '../../../api/machinery/refusal.ts'
 import { fitsExec } from '../../../api/machinery/exec-limits.ts'
 import { encodeBytes, normalizeBytes } from '../../../kernel/byte-text.ts'
@@ -710,11 +711,13 @@ export class ContainerProcess implements ProcessContext {
     return this.ended ? never() : bytes
   }
 
-  write(descriptor: number, data: Uint8Array | string): Promise<void> {
+  write(descriptor: number, data: Uint8Array | string, marks?: readonly Mark[]): Promise<void> {
     if (descriptor === 2 && typeof data === 'string' && this.#missingFiles?.replaces(data)) data = ''
     if (typeof data === 'string') this.refusals?.wrote(data)
     if (descriptor === 2 && this.#isCommand && typeof data === 'string') this.command!.onError?.(data)
-    const written = this.#output ? this.#writeBuffered(this.#output, descriptor, data) : this.#write(descriptor, data)
+    const written = this.#output
+      ? this.#writeBuffered(this.#output, descriptor, data)
+      : this.#write(descriptor, data, marks)
     // Servers do not await their log writes, and a full disk must not cause an unhandled rejection.
     written.catch(() => {})
     return written
@@ -739,14 +742,14 @@ export class ContainerProcess implements ProcessContext {
     await (due ? this.#write(1, due) : this.work(callCostMs))
   }
 
-  async #write(descriptor: number, data: Uint8Array | string): Promise<void> {
+  async #write(descriptor: number, data: Uint8Array | string, marks?: readonly Mark[]): Promise<void> {
     if (this.#signals?.continued) await this.#signals.continued
     if (this.ended) return never()
     const file = this.descriptors[descriptor]
     if (!file) return
     const bytes = typeof data === 'string' ? encodeBytes(data) : data
     try {
-      const drained = file.write(bytes)
+      const drained = file.write(bytes, marks)
       if (drained) await drained
     } catch (error) {
       if (!(error instanceof BrokenPipe)) throw error

@@ -1,3 +1,4 @@
+import type { Mark } from '../../../../preload/contract/terminal-marks.ts'
 import type { DataLayout } from '../../../api/machinery/refusal.ts'
 import type { UserCommand } from './user-commands.ts'
 import type { Clock } from '../../../kernel/clock.ts'
@@ -312,7 +313,8 @@ export interface ProcessContext extends ChildProcess {
   which(command: string): string | undefined
   /** Once `abandoned` returns true, a pending read consumes nothing. */
   read(descriptor: number, limit?: number, abandoned?: () => boolean): Promise<Uint8Array | undefined>
-  write(descriptor: number, data: Uint8Array | string): Promise<void>
+  /** The offsets of `marks` count in `data` as text. */
+  write(descriptor: number, data: Uint8Array | string, marks?: readonly Mark[]): Promise<void>
   /**
    * Buffers stdout in blocks, like the C library, unless it is a terminal or `stdbuf` overrides that. The buffer is
    * flushed at exit and before a write to stderr.

@@ -1,3 +1,4 @@
+import type { Mark, Moment } from '../../../../preload/contract/terminal-marks.ts'
 import type { OpenFile, Reader } from './open-file.ts'
 import type { Signal } from './signals.ts'
 
@@ -7,6 +8,9 @@ const killLine = 0x15
 const eraseWord = 0x17
 const signalKeys: Readonly<Record<number, Signal>> = { 0x03: 'INT', 0x1a: 'TSTP', 0x1c: 'QUIT' }
 const endOfFile = 0x04
+
+/** The offsets of `marks` count in the text as it was written, before CR was put in front of each LF. */
+type TerminalOutput = (bytes: Uint8Array, marks?: readonly Mark[]) => void
 
 /**
  * A pseudo-terminal and its line discipline. Cooked mode has echo, line editing and signal keys. Raw mode has none of
@@ -19,6 +23,8 @@ export class Terminal {
   raw = false
   /** Set if the window shows it. Bash then colours its prompt and brackets pastes, which a script would trip over. */
   isInWindow = false
+  /** Set if the window draws marks, and Tab's list. It is a recorded input, because it changes what keys do. */
+  takesMarks = false
   /** False while a secret is typed. */
   echo = true
   /** The process group that receives keyboard signals and SIGHUP. */
@@ -34,7 +40,7 @@ export class Terminal {
   /** Called by a shell after it has run a command line. */
   onCommandLineEnd: ((status: number, cwd: string) => void) | undefined
   readonly file: OpenFile
-  readonly #output: (bytes: Uint8Array) => void
+  readonly #output: TerminalOutput
   readonly #signalGroup: (group: number, signal: Signal) => void
   readonly #ready: (Uint8Array | undefined)[] = []
   #line: number[] = []
@@ -44,7 +50,7 @@ export class Terminal {
   #hungUp = false
   #references = 0
 
-  constructor(output: (bytes: Uint8Array) => void, signalGroup: (group: number, signal: Signal) => void) {
+  constructor(output: TerminalOutput, signalGroup: (group: number, signal: Signal) => void) {
     this.#output = output
     this.#signalGroup = signalGroup
     this.file = {
@@ -52,8 +58,8 @@ export class Terminal {
       writeCostMs: 0.02,
       byteCostMs: 1 / 1_000,
       read: (limit, reader) => this.#read(limit, reader),
-      write: (bytes) => {
-        if (!this.#hungUp) this.#output(withCarriageReturns(bytes))
+      write: (bytes, marks) => {
+        if (!this.#hungUp) this.#output(withCarriageReturns(bytes), this.takesMarks ? marks : undefined)
         return this.#blocked
       },
       retain: () => {
@@ -63,6 +69,11 @@ export class Terminal {
         this.#references--
       },
     }
+  }
+
+  /** Marks the present point of the output. It takes no time. */
+  mark(moment: Moment): void {
+    if (this.takesMarks) void this.file.write(new Uint8Array(0), [[0, 0, moment]])
   }
 
   /** Handles keyboard input. */

@@ -77,11 +77,12 @@ export function beginCommand(process: ProcessContext, namespace: PidNamespace): 
   const name = programOf(argv)
   const isTool = clusterTools.test(name) || (name === 'systemctl' && changesUnit(argv))
   const isTraced = isTool && (isShellLogin || process.terminal?.commandLine) && process.actor === 'user'
-  const tool = isTraced
+  const tool: UserCommand | undefined = isTraced
     ? { span: kernel.trace.start(`${name}@${stack.machine}`, name, { program: name }, 0) }
     : undefined
   if (isUsers(process)) report(process, namespace, { argv, process, tool })
   else if (tool) report(process, namespace, { argv, tool })
+  if (tool?.id) process.terminal?.mark({ type: 'command', id: tool.id })
   return tool
 }
 

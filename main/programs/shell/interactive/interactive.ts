@@ -38,6 +38,7 @@ export async function runInteractively(interpreter: Interpreter, invocation: Inv
   await readStartupFiles(interpreter, invocation)
   interpreter.interrupted = false
   loadHistory(interpreter)
+  const shell = `${context.stack.machine}:${context.pid}`
   let linesRead = 0
   /** The rest of a pasted block. As in bash, each of its commands runs, and enters the history, by itself. */
   let unread: string[] = []
@@ -45,6 +46,7 @@ export async function runInteractively(interpreter: Interpreter, invocation: Inv
     if (unread.length > 0) return unread.pop()!
     const text = await editor.readLine(prompt(context, state.get(pending === '' ? 'PS1' : 'PS2') ?? '$ ', state), {
       bracketedPaste: isModern,
+      mark: { type: 'prompt', shell, machine: context.stack.machine, isContinued: pending !== '' },
       complete: (before) => complete(interpreter, pending + before),
       ...(state.flavour === 'bash' ? { edit: (line) => editCommandLine(interpreter, line) } : {}),
     })
@@ -93,6 +95,7 @@ export async function runInteractively(interpreter: Interpreter, invocation: Inv
     if (interrupted || pending.trim() === '') continue
     terminal.commandLine = { text: pending.trim() }
     terminal.onCommandLine?.(pending.trim())
+    terminal.mark({ type: 'run', shell, text: pending.trim() })
     if (state.flavour !== 'bash' || state.options.has('history')) {
       if (state.history.at(-1) !== pending.trimEnd()) appendHistory(interpreter, pending.trimEnd())
       editor.remember(pending.trimEnd())
@@ -115,6 +118,7 @@ export async function runInteractively(interpreter: Interpreter, invocation: Inv
         state.status = 130
       } else if (!(error instanceof LoopControl) && !(error instanceof FunctionReturn)) throw error
     }
+    terminal.mark({ type: 'end', shell, status: state.status })
     terminal.onCommandLineEnd?.(state.status, context.cwd)
     interpreter.interrupted = false
   }

@@ -1,3 +1,4 @@
+import type { Moment } from '../../../../preload/contract/terminal-marks.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import type { Terminal } from '../../../node/runtime/processes/terminal.ts'
 import { historyLimit, historyWords } from './history-file.ts'
@@ -22,6 +23,8 @@ export interface Completion {
 export interface LineOptions {
   /** Asks the terminal to mark pasted text, which is then inserted and not read as keys. */
   readonly bracketedPaste?: boolean
+  /** Marks the start of the prompt's last row, each time that is drawn anew. */
+  readonly mark?: Moment
   complete?(beforeCursor: string): Promise<Completion>
   /** Handles Ctrl-X Ctrl-E: opens the line in an external editor and returns the edited text. */
   edit?(line: string): Promise<string>
@@ -87,11 +90,15 @@ export class LineEditor {
     try {
       this.#display.reset()
       this.#display.append(this.#prompt)
-      await this.#write(options.bracketedPaste ? pasteModeOn + prompt : prompt)
+      const text = options.bracketedPaste ? pasteModeOn + prompt : prompt
+      await this.#context.write(2, text, options.mark && [[text.length - this.#prompt.length, 0, options.mark]])
       this.#leaveMode = options.bracketedPaste ? pasteModeOff : ''
       for (;;) {
         const outcome = await this.#handle(await this.#keys.key(), options)
         if (outcome !== undefined) return outcome
+        const line = this.#line
+        if (options.mark)
+          this.#terminal.mark({ type: 'line', text: line.text(), cursor: line.text(0, line.cursor).length })
       }
     } finally {
       this.#terminal.raw = false
@@ -150,6 +157,7 @@ export class LineEditor {
       case 'clear-screen':
         this.#display.reset()
         await this.#write('\x1b[H\x1b[2J')
+        if (options.mark) this.#terminal.mark(options.mark)
         await this.#redraw()
         break
       case 'suspend':

@@ -1,0 +1,77 @@
+/**
+ * Marks say what a terminal's output means. They travel beside the bytes and never in them, so a pipe or a file loses
+ * them, and no printed text can forge one. Only the window turns them into colours and links.
+ */
+
+/** The first six are the states that the map draws. */
+export type Tone =
+  | 'running'
+  | 'pending'
+  | 'failed'
+  | 'terminating'
+  | 'unknown'
+  | 'completed'
+  | 'warning'
+  | 'muted'
+  | 'strong'
+  | 'key'
+  | 'string'
+  | 'literal'
+  | 'added'
+  | 'removed'
+
+/** What a stretch of text means. Equal meanings may be one object, which keeps a long table's message small. */
+export type SpanMeaning =
+  | { readonly type: 'tone'; readonly tone: Tone }
+  /** A word such as `Running`, in the row or description of an object of this kind. */
+  | { readonly type: 'state'; readonly tone: Tone; readonly kind: string }
+  | { readonly type: 'column'; readonly kind: string; readonly description: string }
+  | MarkedObject
+
+export interface MarkedObject {
+  readonly type: 'object'
+  readonly apiVersion: string
+  readonly kind: string
+  /** '' for a cluster-scoped object. */
+  readonly namespace: string
+  readonly name: string
+  readonly uid?: string
+}
+
+/** One entry of Tab's list. */
+export interface Choice {
+  /** As the list shows it, such as `-o, --output=`. */
+  readonly label: string
+  readonly description?: string
+}
+
+/** What the line editor holds. Only the last one counts. */
+export interface EditedLine {
+  readonly type: 'line'
+  readonly text: string
+  /** In UTF-16 units. */
+  readonly cursor: number
+}
+
+/** What happens at one point of the output. `shell` tells a shell's moments from those of one that it started. */
+export type Moment =
+  /** The last row of a prompt starts here. `isContinued` is true for the later lines of one command. */
+  | { readonly type: 'prompt'; readonly shell: string; readonly machine: string; readonly isContinued: boolean }
+  | EditedLine
+  /** The shell runs this line, whose output starts here. */
+  | { readonly type: 'run'; readonly shell: string; readonly text: string }
+  /** The running line started a command that has a story. */
+  | { readonly type: 'command'; readonly id: string }
+  | { readonly type: 'end'; readonly shell: string; readonly status: number }
+  /** The login was lost, with all its shells. */
+  | { readonly type: 'lost' }
+
+/** `at` and `length` count UTF-16 units. A span stays within one line. */
+export type Span = readonly [at: number, length: number, meaning: SpanMeaning]
+export type Mark = Span | readonly [at: number, length: 0, moment: Moment]
+
+/** Its marks are in order of `at`, and do not overlap. */
+export interface MarkedOutput {
+  readonly data: string
+  readonly marks?: readonly Mark[] | undefined
+}
