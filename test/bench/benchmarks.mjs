@@ -96,6 +96,13 @@ export const benchmarks = [
     file: 'terminal.ts',
     measures: 'Key press to drawn prompt, against the real kubectl and without hints; Ctrl-C',
   },
+  {
+    name: 'typing',
+    file: 'typing.ts',
+    baseline: 'optional',
+    measures: "A key's echo, Tab's list against kubectl get pods, and the CPU time of a long table",
+    args: '[ROWS]',
+  },
   { name: 'exec', measures: 'Round trip of kubectl exec' },
   { name: 'scheduler', measures: 'The scheduler alone: 10,000 pods on 1,000 nodes' },
   { name: 'pods', measures: '300 and 1,000 pods to Ready, against webernetes', args: '[--no-peer]' },

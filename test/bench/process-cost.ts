@@ -3,7 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 
 type ProcessType = 'main' | 'page' | 'compositor' | 'other'
-export type CpuPercent = Record<'all' | ProcessType, number>
+type CpuShares = Record<'all' | ProcessType, number>
+export type CpuPercent = CpuShares
 
 /** A process or thread may end while it is read. */
 function read(path: string): string {
@@ -43,18 +44,24 @@ function threadTimes(pid: number): Map<string, number> {
   return times
 }
 
+/** CPU time in ms that the processes spend until `work` ends: in all, and by process. */
+export async function cpuMs(pid: number, work: () => Promise<unknown>): Promise<CpuShares> {
+  const before = threadTimes(pid)
+  await work()
+  const spent = { all: 0, main: 0, page: 0, compositor: 0, other: 0 }
+  for (const [thread, time] of threadTimes(pid)) {
+    const ms = Math.max(0, time - (before.get(thread) ?? 0)) / 1e6
+    spent.all += ms
+    spent[thread.split(' ')[0] as ProcessType] += ms
+  }
+  return spent
+}
+
 /** Percent of one core over `sampleMs`, after `settleMs`: in all, and by process. */
 export async function cpuPercent(pid: number, sampleMs: number, settleMs = sampleMs): Promise<CpuPercent> {
   await sleep(settleMs)
-  const before = threadTimes(pid)
-  await sleep(sampleMs)
-  const percent = { all: 0, main: 0, page: 0, compositor: 0, other: 0 }
-  for (const [thread, time] of threadTimes(pid)) {
-    const share = Math.max(0, time - (before.get(thread) ?? 0)) / sampleMs / 10_000
-    percent.all += share
-    percent[thread.split(' ')[0] as ProcessType] += share
-  }
-  return percent
+  const spent = await cpuMs(pid, () => sleep(sampleMs))
+  return Object.fromEntries(Object.entries(spent).map(([type, ms]) => [type, (100 * ms) / sampleMs])) as CpuPercent
 }
 
 /** Proportional set size, which counts a page that the processes share once, by process id. */
