@@ -3,6 +3,8 @@ export interface PartialCommand {
   readonly words: readonly string[]
   /** The word at the cursor. */
   readonly word: string
+  /** Where that word starts in the line. */
+  readonly start: number
   /** The quote that is still open, or ''. */
   readonly quote: string
   /** Whether the word is the target of a redirection. */
@@ -13,6 +15,7 @@ export function partialCommand(line: string): PartialCommand {
   const outer: string[][] = []
   let words: string[] = []
   let word = ''
+  let start = 0
   let quote = ''
   let redirected = false
   for (let at = 0; at < line.length; at++) {
@@ -26,12 +29,13 @@ export function partialCommand(line: string): PartialCommand {
       if (word !== '' && !redirected) words.push(word)
       redirected = '<>'.includes(letter) || (redirected && word === '' && letter === ' ')
       word = ''
+      start = at + 1
       if (letter === '(') outer.push(words)
       if (letter === ')') words = outer.pop() ?? []
       else if (';|&(`\n'.includes(letter)) words = []
     }
   }
-  return { words, word, quote, redirected }
+  return { words, word, start, quote, redirected }
 }
 
 /** Escapes text so that it stays literal when inserted inside `quote`. */

@@ -4,17 +4,12 @@ import { nullFile } from '../../../node/runtime/processes/open-file.ts'
 import { ExecError } from '../../../node/runtime/processes/program.ts'
 import { builtinInterfaces } from '../builtins/builtin-interfaces.ts'
 import { captureOutput } from '../execution/capture.ts'
-import { escapeInside, partialCommand, type PartialCommand } from './completion-words.ts'
+import { extend, type Candidate, type Offer } from './completion-offer.ts'
+import { partialCommand, type PartialCommand } from './completion-words.ts'
 import type { Interpreter } from '../execution/interpreter.ts'
 import type { Completion } from './line-editor.ts'
 
-interface Candidate {
-  /** The whole word, unquoted. */
-  readonly text: string
-  readonly label?: string
-  /** The candidate is a prefix, such as a directory name, so no space is appended. */
-  readonly partial?: boolean
-}
+export { extend, narrow, take, type Candidate, type LineEdit, type Offer } from './completion-offer.ts'
 
 /** Commands and keywords that take another command as their argument, mapped to their options that take a value. */
 const wrappers = new Map<string, readonly string[]>([
@@ -30,29 +25,35 @@ const directives = { error: 1, noSpace: 2, noFiles: 4, extensions: 8 }
 /** Kept short, because the prompt blocks while kubectl completion waits for the API server. */
 const kubectlTimeoutMs = 2_000
 
-/** Computes the Tab completion at the end of `line`. */
+/** Computes the Tab completion at the end of `line`, as plain bash does. */
 export async function complete(shell: Interpreter, line: string): Promise<Completion> {
   const command = partialCommand(line)
-  const { word, quote } = command
-  // Names come from the cluster and from files, and must not carry control characters to the terminal.
-  const matching = (await candidates(shell, command)).filter(
-    ({ text }) => text.startsWith(word) && !/\p{Cc}/u.test(text),
-  )
-  const found = [...new Map(matching.map((each) => [each.text, each])).values()]
-  const common = [...(found[0]?.text ?? '')]
-  for (const { text } of found) while (!text.startsWith(common.join(''))) common.pop()
-  const ending = found.length === 1 && !found[0]!.partial ? `${quote} ` : ''
-  const insert = escapeInside(quote, common.join('').slice(word.length)) + ending
-  const afterBackslash = quote !== "'" && /(?<!\\)(?:\\\\)*\\$/.test(line)
+  const found = printable(await candidates(shell, command)).filter(({ text }) => text.startsWith(command.word))
+  const { remove = 0, insert = '' } = extend(line, found) ?? {}
+  // Only a backslash at the cursor is ever removed, and this editor keeps it.
   return {
-    insert: afterBackslash ? (/^\\(.*)/.exec(insert)?.[1] ?? '') : insert,
-    choices: found.map(({ text, label }) => label ?? text).sort(),
+    insert: remove > 0 ? (/^\\(.*)/.exec(insert)?.[1] ?? '') : insert,
+    choices: found.map(({ label }) => label).sort(),
   }
 }
 
+/** What Tab offers at the end of `line`, in a terminal that takes marks. */
+export async function offerChoices(shell: Interpreter, line: string): Promise<Offer> {
+  return { line, candidates: printable(await candidates(shell, partialCommand(line))) }
+}
+
+/** Names come from the cluster and from files, and must not carry control characters to the terminal. */
+function printable(found: readonly Candidate[]): Candidate[] {
+  const byText = new Map<string, Candidate>()
+  for (const each of found) if (!byText.has(each.text) && !/\p{Cc}/u.test(each.text)) byText.set(each.text, each)
+  return [...byText.values()]
+}
+
+const plain = (text: string): Candidate => ({ text, label: text })
+
 async function candidates(shell: Interpreter, { words, word, redirected }: PartialCommand): Promise<Candidate[]> {
   const { state } = shell
-  if (/^\$\w*$/.test(word)) return state.variables.names().map((name) => ({ text: `$${name}` }))
+  if (/^\$\w*$/.test(word)) return state.variables.names().map((name) => plain(`$${name}`))
   if (redirected) return paths(shell, word)
   const [command, ...args] = innermostCommand(shell, words)
   if (command === undefined) return word.includes('/') ? paths(shell, word) : commands(shell)
@@ -60,8 +61,8 @@ async function candidates(shell: Interpreter, { words, word, redirected }: Parti
   const program = state.completers.get(name)
   if (program) return cobraCandidates(shell, program, args, word)
   if (name === 'cd') return paths(shell, word).filter(({ partial }) => partial)
-  if (name === 'ssh') return hosts(shell, word).map((text) => ({ text }))
-  const remotes = name === 'scp' ? hosts(shell, word).map((host) => ({ text: `${host}:`, partial: true })) : []
+  if (name === 'ssh') return hosts(shell, word).map(plain)
+  const remotes = name === 'scp' ? hosts(shell, word).map((host) => ({ ...plain(`${host}:`), partial: true })) : []
   return [...remotes, ...paths(shell, word)]
 }
 
@@ -91,9 +92,7 @@ function commands({ context, state }: Interpreter): Candidate[] {
     ...builtinInterfaces[state.flavour].keys(),
     ...state.aliases.keys(),
     ...state.functions.keys(),
-  ].map((text) => ({
-    text,
-  }))
+  ].map(plain)
 }
 
 function paths({ context, state }: Interpreter, word: string): Candidate[] {
