@@ -4,7 +4,7 @@ import { SearchAddon } from '@xterm/addon-search'
 import { Unicode11Addon } from '@xterm/addon-unicode11'
 import { Terminal } from '@xterm/xterm'
 import '@xterm/xterm/css/xterm.css'
-import { nextTick, onBeforeUnmount, onMounted, ref, useTemplateRef, watch } from 'vue'
+import { computed, nextTick, onBeforeUnmount, onMounted, ref, useTemplateRef, watch } from 'vue'
 import { onResize } from '../../shared/design/on-resize.ts'
 import type { TerminalSession } from '../../../preload/contract/terminal.ts'
 import { onlyWhen, provideCommands } from '../../shared/stores/app-commands.ts'
@@ -18,8 +18,8 @@ import { call } from '../../shared/bridge/bridge.ts'
 import { copyText, readClipboard } from '../../shared/design/clipboard.ts'
 import { reviewPasted, takePaste } from '../files/paste.ts'
 import { workFocus } from '../menu/work-focus.ts'
+import { Blocks } from './blocks/blocks.ts'
 import { useCommandLinks } from './command-links.ts'
-import { useCommandStart } from './command-start.ts'
 import { useConnection } from './connection.ts'
 import { emptyPromptMachine } from './empty-prompt.ts'
 import { useTerminalKeys } from './keys.ts'
@@ -67,10 +67,12 @@ const writer = new MarkedWriter(terminal)
 const shells = useShells()
 writer.onMoment((moment, isReplay) => shells.take(props.session.id, moment, isReplay))
 onBeforeUnmount(() => shells.prompts.delete(props.session.id))
-useConnection(terminal, writer, props.session)
+const blocks = new Blocks(terminal)
+writer.onMoment((moment) => blocks.take(moment))
+useConnection(terminal, writer, blocks, props.session)
 useTerminalKeys(terminal)
 useWebLinks(terminal)
-const commandStart = useCommandStart(terminal, props.session.id)
+const commandStart = computed(() => blocks.last.value?.line)
 useNeededHeight(terminal, props.session.id, commandStart)
 const isExam = Boolean(useLesson().state?.exam)
 if (!isExam) useCommandLinks(terminal)

@@ -4,13 +4,19 @@ import { reportFailure } from '../../shared/stores/report-failure.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { useEvents } from '../../shared/bridge/stream.ts'
+import type { Blocks } from './blocks/blocks.ts'
 import type { MarkedWriter } from './marked-writer.ts'
 
 /** Well below the lab's limit on unacknowledged output. */
 const acknowledgeEvery = 2048
 
 /** Connects xterm.js to a session: sends input, and writes and acknowledges output. */
-export function useConnection(terminal: Terminal, writer: MarkedWriter, session: TerminalSession): void {
+export function useConnection(
+  terminal: Terminal,
+  writer: MarkedWriter,
+  blocks: Blocks,
+  session: TerminalSession,
+): void {
   const terminals = useTerminals()
   const { id } = session
   const viewer = crypto.getRandomValues(new Uint32Array(2)).join('-')
@@ -33,10 +39,12 @@ export function useConnection(terminal: Terminal, writer: MarkedWriter, session:
     (event) => {
       if (event.type === 'exit') {
         terminals.markExited(id)
+        terminal.write('', () => blocks.endAll())
         terminal.write(`\r\n\x1b[0;33m[Ended with exit code ${event.exitCode}. Press Enter to start again.]\x1b[0m\r\n`)
         return
       }
       if (event.replay) replaying = true
+      blocks.record(event)
       writer.write(event, event.replay === true, () => {
         if (event.replay) replaying = false
         drawn += event.data.length
@@ -45,6 +53,6 @@ export function useConnection(terminal: Terminal, writer: MarkedWriter, session:
         drawn = 0
       })
     },
-    { onStart: () => terminal.reset() },
+    { onStart: () => (blocks.reset(), terminal.reset()) },
   )
 }
