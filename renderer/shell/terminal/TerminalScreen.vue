@@ -23,6 +23,7 @@ import { useCommandLinks } from './command-links.ts'
 import { useConnection } from './connection.ts'
 import { emptyPromptMachine } from './empty-prompt.ts'
 import { useTerminalKeys } from './keys.ts'
+import { SpanIndex } from './links/span-index.ts'
 import { MarkedWriter } from './marked-writer.ts'
 import { useNeededHeight } from './needed-height.ts'
 import PinnedLines from './PinnedLines.vue'
@@ -64,6 +65,7 @@ terminal.unicode.activeVersion = '11'
 const notResized = reportFailure('The terminal was not resized', 'not-found', 'unsupported')
 
 const writer = new MarkedWriter(terminal)
+const spans = new SpanIndex(terminal, writer)
 const shells = useShells()
 writer.onMoment((moment, isReplay) => shells.take(props.session.id, moment, isReplay))
 onBeforeUnmount(() => shells.prompts.delete(props.session.id))
