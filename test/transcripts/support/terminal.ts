@@ -1,6 +1,8 @@
 import { stripVTControlCharacters } from 'node:util'
 import type { Cluster } from '../../../main/cluster/cluster.ts'
 import { consoleLabel, ConsoleSessions, type ConsoleInput } from '../../../main/cluster/console/console-sessions.ts'
+import type { Mark } from '../../../preload/contract/terminal-marks.ts'
+import { terminalSpans } from '../../support/spans.ts'
 
 const blockLinesMax = 4
 
@@ -20,7 +22,10 @@ function withoutRepetitions(lines: readonly string[]): string[] {
   return result
 }
 
-/** One command line in a terminal of its own on the first machine, as the window opens it. */
+/**
+ * One command line in a terminal of its own on the first machine, as the window opens it. It takes marks, so the
+ * checked-in text proves that they change no byte.
+ */
 export class TerminalRun {
   static #count = 0
   exitCode: number | undefined
@@ -29,16 +34,18 @@ export class TerminalRun {
   readonly #sessions: ConsoleSessions
   readonly #decoder = new TextDecoder()
   #unread = ''
+  readonly #unchecked: [shown: string, marks: readonly Mark[]][] = []
 
   constructor(cluster: Cluster, command: string) {
     this.#cluster = cluster
     this.#sessions = new ConsoleSessions(cluster)
-    const terminal = { tty: true, stdin: true, columns: 160, rows: 500, isInWindow: true }
+    const terminal = { tty: true, stdin: true, columns: 160, rows: 500, isInWindow: true, takesMarks: true }
     this.#enter({ type: 'open', id: this.#id, machine: '', command, ...terminal })
   }
 
-  /** What it has printed since the last call. */
+  /** What it has printed since the last call. Throws if a span in it is malformed. */
   read(): string {
+    for (const [shown, marks] of this.#unchecked.splice(0)) terminalSpans(shown, marks)
     const lines = stripVTControlCharacters(this.#unread).split(/\r*\n/)
     this.#unread = ''
     return withoutRepetitions(lines.map((line) => line.slice(line.lastIndexOf('\r') + 1).trimEnd()))
@@ -53,7 +60,11 @@ export class TerminalRun {
   #enter(input: ConsoleInput): void {
     this.#cluster.inputs.enter(consoleLabel, input, () =>
       this.#sessions.apply(input, {
-        onOutput: (_, bytes) => void (this.#unread += this.#decoder.decode(bytes, { stream: true })),
+        onOutput: (_, bytes, marks) => {
+          const shown = this.#decoder.decode(bytes, { stream: true })
+          this.#unread += shown
+          if (marks) this.#unchecked.push([shown, marks])
+        },
         onExit: (code) => void (this.exitCode = code),
       }),
     )

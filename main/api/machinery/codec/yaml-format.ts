@@ -2,6 +2,7 @@
  * Formats JSON values as YAML exactly like go-yaml 2 in Kubernetes: key order, quoting, folding at 80 columns, literal
  * blocks, and unindented lists.
  */
+import type { Span, SpanMeaning } from '../../../../preload/contract/terminal-marks.ts'
 import { floatText } from '../go-template/values.ts'
 import { isObject } from '../json-value.ts'
 import { isPlainString } from './yaml-scalar.ts'
@@ -16,6 +17,16 @@ export function formatIndentedYaml(value: unknown): string {
   return format(value, 3)
 }
 
+/** The keys and literals in the text of `formatYaml`. A string has no span, whatever its lines look like. */
+export function yamlSpans(value: unknown): Span[] {
+  const spans: Span[] = []
+  new Emitter(2, spans).root(value)
+  return spans
+}
+
+const keyMeaning: SpanMeaning = { type: 'tone', tone: 'key' }
+const literalMeaning: SpanMeaning = { type: 'tone', tone: 'literal' }
+
 function format(value: unknown, goYaml: 2 | 3): string {
   const emitter = new Emitter(goYaml)
   emitter.root(value)
@@ -28,9 +39,12 @@ class Emitter {
   readonly #parts: string[] = []
   readonly #goYaml: 2 | 3
   readonly #widthMax: number
+  readonly #spans: Span[] | undefined
   #column = 0
+  #length = 0
 
-  constructor(goYaml: 2 | 3) {
+  constructor(goYaml: 2 | 3, spans?: Span[]) {
+    this.#spans = spans
     this.#goYaml = goYaml
     this.#widthMax = goYaml === 2 ? 80 : Infinity
   }
@@ -51,12 +65,14 @@ class Emitter {
   #put(text: string): void {
     this.#parts.push(text)
     this.#column += text.length
+    this.#length += text.length
   }
 
   /** Ends the line and indents the next. */
   #line(indent: number): void {
     this.#parts.push(indent > 0 ? `\n${' '.repeat(indent)}` : '\n')
     this.#column = indent
+    this.#length += indent + 1
   }
 
   /** `inline`: the first key follows `- ` on the same line. */
@@ -89,7 +105,9 @@ class Emitter {
   #key(key: string, indent: number): void {
     const simple = key.length <= 128 && !/[\r\n\u0085\u2028\u2029]/.test(key)
     if (!simple) this.#put('? ')
+    const start = this.#length
     this.#scalar(key, indent + indentStep, true)
+    this.#spans?.push([start, this.#length - start, keyMeaning])
     if (!simple) {
       this.#line(indent)
     }
@@ -115,10 +133,12 @@ class Emitter {
     if (typeof value === 'string') this.#string(value, indent, isKey)
     else if (Array.isArray(value)) this.#put('[]')
     else if (isObject(value)) this.#put('{}')
-    else
-      this.#put(
-        typeof value === 'number' ? (this.#goYaml === 2 ? numberText(value) : floatText(value)) : String(value ?? null),
-      )
+    else {
+      const text =
+        typeof value === 'number' ? (this.#goYaml === 2 ? numberText(value) : floatText(value)) : String(value ?? null)
+      this.#spans?.push([this.#length, text.length, literalMeaning])
+      this.#put(text)
+    }
   }
 
   #string(text: string, indent: number, isKey: boolean): void {

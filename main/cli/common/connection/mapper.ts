@@ -54,6 +54,8 @@ export const aggregated = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGro
 export class ResourceMapper {
   readonly #client: ApiClient
   #resources: Promise<readonly ApiResource[]> | undefined
+  /** What `all` has found so far, for a caller that must send no request. */
+  known: readonly ApiResource[] = []
 
   readonly #warn: (text: string) => void
 
@@ -156,7 +158,7 @@ export class ResourceMapper {
         }
       }
     }
-    return resources
+    return (this.known = resources)
   }
 
   async #fetch(path: string): Promise<AggregatedDiscovery> {

@@ -169,7 +169,7 @@ async function run(context: CommandContext): Promise<void> {
     }
   }
   if (asObjects && errors.length === 0) {
-    context.streams.out(printObject!(shown.length === 1 ? shown[0]! : listOf(shown)))
+    context.streams.out(...printObject!(shown.length === 1 ? shown[0]! : listOf(shown)))
   }
   if (prunes && errors.length === 0) {
     await visitPruned(context, allowed, { uids: kept.uids, namespaces: [...kept.namespaces] }, async (info) => {

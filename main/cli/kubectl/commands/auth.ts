@@ -190,7 +190,7 @@ const whoami: Command = {
       { kind: 'SelfSubjectReview', apiVersion: 'authentication.k8s.io/v1', metadata: {}, status: { userInfo: {} } },
     )
     if (print) {
-      return streams.out(print(inStructOrder(answer)))
+      return streams.out(...print(inStructOrder(answer)))
     }
     const { username, uid, groups, extra } = answer.status.userInfo
     const writer = new TabWriter()

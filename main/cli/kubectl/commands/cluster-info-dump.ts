@@ -38,7 +38,8 @@ export const clusterInfoDumpCommand: Command = {
 
 async function run(context: CommandContext): Promise<void> {
   const { flags, streams, factory } = context
-  const print = objectPrinter(context)!
+  const printer = objectPrinter(context)!
+  const print = (object: KubeObject): string => printer(object)[0]
   const folder = flags.text('output-directory')
   const ending = { yaml: '.yaml', json: '.json' }[flags.text('output')] ?? '.txt'
   const write = async (file: string, text: string): Promise<void> => {

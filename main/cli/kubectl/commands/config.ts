@@ -44,7 +44,7 @@ const view: Command = {
     if (flags.bool('flatten')) config = flattened(context, config)
     else if (!flags.bool('raw')) config = withoutSecrets(config)
     const shown = asStruct(canonicalConfig(config))
-    streams.out(objectPrinter(context, objectFormats)!(shown as unknown as KubeObject))
+    streams.out(...objectPrinter(context, objectFormats)!(shown as unknown as KubeObject))
   },
 }
 

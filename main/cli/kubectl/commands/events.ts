@@ -7,12 +7,17 @@ import { timeOr0 } from '../../../api/machinery/time.ts'
 import { CliError } from '../../common/cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
 import { intervalText } from '../describe/events.ts'
-import { asStruct, printJson } from '../printing/go-json.ts'
+import { asStruct } from '../printing/go-json.ts'
 import { objectFormats, objectOutputFlags, objectPrinter } from '../printing/output.ts'
 import { TabWriter } from '../../common/tab-writer.ts'
 import { groupVersionOf } from '../../common/connection/mapper.ts'
 import { requestJson } from '../resources/requests.ts'
 import { inStructOrder } from '../typed.ts'
+import { eventMeaning, namespaceType, objectMeaning, type ObjectType } from '../../common/marks/meanings.ts'
+import type { Printed } from '../../common/marks/printed.ts'
+import { namesOf } from '../printing/cell-meanings.ts'
+import { columnMeaning } from '../printing/column-descriptions.ts'
+import { markedJson } from '../printing/marked-documents.ts'
 
 export const eventsCommand: Command = {
   name: 'events',
@@ -60,7 +65,7 @@ export const eventsCommand: Command = {
         (event) =>
           wanted(event) &&
           streams.out(
-            print ? print(inStructOrder({ ...event, apiVersion: 'v1', kind: 'Event' })) : table.print([event]),
+            ...(print ? print(inStructOrder({ ...event, apiVersion: 'v1', kind: 'Event' })) : table.print([event])),
           ),
       )
     const events = (await readEvents(context, path, query)).filter(wanted)
@@ -72,11 +77,11 @@ export const eventsCommand: Command = {
     // Print nothing, as upstream does: its name printer rejects typed lists, and the command drops the error.
     if (flags.text('output') === 'name') return 0
     streams.out(
-      !print
+      ...(!print
         ? table.print(events)
         : flags.text('output') === 'json'
-          ? printJson(listOf(events, flags.bool('show-managed-fields')))
-          : print(listOf(events, true)),
+          ? markedJson(listOf(events, flags.bool('show-managed-fields')))
+          : print(listOf(events, true))),
     )
     return 0
   },
@@ -140,29 +145,44 @@ class EventTable {
     this.#context = context
   }
 
-  print(events: readonly CoreEvent[]): string {
+  print(events: readonly CoreEvent[]): Printed {
     const { flags, environment, factory } = this.#context
     const listedAt = factory.serverTime(environment.now())
     // Watched events are newer than the response that carries them.
     const isUpdate = this.#headed
     const everywhere = flags.bool('all-namespaces')
+    const headings = [...(everywhere ? ['NAMESPACE'] : []), 'LAST SEEN', 'TYPE', 'REASON', 'OBJECT', 'MESSAGE']
     if (!this.#headed && !flags.bool('no-headers'))
-      this.#writer.row([...(everywhere ? ['NAMESPACE'] : []), 'LAST SEEN', 'TYPE', 'REASON', 'OBJECT', 'MESSAGE'])
+      this.#writer.row(headings, () => headings.map((each) => columnMeaning({ apiVersion: 'v1', kind: 'Event' }, each)))
+    const namespaceOf = namesOf(namespaceType)
     this.#headed = true
     for (const event of events) {
       const { involvedObject: subject } = event
-      this.#writer.row([
+      const cells = [
         ...(everywhere ? [event.metadata.namespace ?? ''] : []),
         intervalText(event, isUpdate ? Math.max(listedAt, seenAt(event)) : listedAt),
         event.type ?? '',
         event.reason ?? '',
         `${subject.kind ?? ''}/${subject.name ?? ''}`,
         (event.message ?? '').trim(),
+      ]
+      this.#writer.row(cells, () => [
+        ...(everywhere ? [namespaceOf(cells[0]!)] : []),
+        undefined,
+        eventMeaning(event.type),
+        eventMeaning(event.type),
+        objectMeaning(subjectType(subject), { namespace: subject.namespace, name: subject.name }),
       ])
     }
-    return this.#writer.flush()
+    return this.#writer.print()
   }
 }
+
+/** The kubelet's events about its node have no apiVersion. */
+const subjectType = ({ apiVersion, kind }: CoreEvent['involvedObject']): ObjectType => ({
+  apiVersion: apiVersion || 'v1',
+  kind,
+})
 
 async function watchEvents(
   { factory, streams }: CommandContext,

@@ -6,6 +6,7 @@ import { groupVersionOf, type ApiResource } from '../../common/connection/mapper
 import { objectPath } from '../resources/objects.ts'
 import { requestJson } from '../resources/requests.ts'
 import type { Selection } from '../resources/selection.ts'
+import { typeOf } from '../printing/cell-meanings.ts'
 
 export const tableAccept =
   'application/json;as=Table;v=v1;g=meta.k8s.io,application/json;as=Table;v=v1beta1;g=meta.k8s.io,application/json'
@@ -93,13 +94,14 @@ export function plainTable({ factory, environment }: CommandContext, objects: re
 }
 
 export function tablePrinter(
-  { flags }: CommandContext,
+  { flags, factory }: CommandContext,
   resource: ApiResource,
   showKind: boolean,
   namespaced = resource.namespaced,
 ): TablePrinter {
   const kind = resource.kind.toLowerCase()
   return new TablePrinter({
+    subject: { ...typeOf(resource), served: factory.mapper().known },
     wide: flags.text('output') === 'wide',
     noHeaders: flags.bool('no-headers'),
     showLabels: flags.bool('show-labels'),

@@ -7,12 +7,13 @@ import { CliError } from '../../common/cli-error.ts'
 import type { CommandContext } from '../command.ts'
 import type { Selection } from '../resources/selection.ts'
 import { fetchObjects, fetchTable, pathOf, plainTable, tableAccept, tablePrinter } from './get-fetch.ts'
+import type { ObjectPrinter } from '../printing/output.ts'
 
 /** Implements `kubectl get --watch`. Without `print`, it prints table rows. */
 export async function watchSelection(
   context: CommandContext,
   selections: readonly Selection[],
-  print: ((object: KubeObject) => string) | undefined,
+  print: ObjectPrinter | undefined,
 ): Promise<number> {
   const { flags, streams, factory } = context
   const watch = flags.bool('watch')
@@ -34,9 +35,9 @@ export async function watchSelection(
   const table = tablePrinter(context, resource, flags.bool('show-kind'))
   const withEvents = flags.bool('output-watch-events')
   const show = (type: WatchEventType, object: KubeObject | Table): void => {
-    if (print) return streams.out(print((withEvents ? { type, object } : object) as KubeObject))
+    if (print) return streams.out(...print((withEvents ? { type, object } : object) as KubeObject))
     const rows = object.kind === 'Table' ? (object as Table) : plainTable(context, [object as KubeObject])
-    streams.out(table.print(rows, withEvents ? type : undefined))
+    streams.out(...table.print(rows, withEvents ? type : undefined))
   }
   let version: string
   try {

@@ -3,7 +3,7 @@ import { isNotFound } from '../../../api/machinery/status-error.ts'
 import type { Table } from '../../../api/machinery/table.ts'
 import { CliError, ManyErrors, throwCollected } from '../../common/cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
-import { objectPrinter, outputFlags } from '../printing/output.ts'
+import { objectPrinter, outputFlags, type ObjectPrinter } from '../printing/output.ts'
 import { printResponse } from '../resources/requests.ts'
 import type { ApiResource } from '../../common/connection/mapper.ts'
 import { rawPath } from '../resources/raw.ts'
@@ -245,7 +245,7 @@ async function printTables(
     }
     if (rows.length === 0) continue
     if (printed && !flags.bool('no-headers')) streams.out('\n')
-    streams.out(tablePrinter(context, resource, showKind, hasNamespaces).print({ ...table, rows }))
+    streams.out(...tablePrinter(context, resource, showKind, hasNamespaces).print({ ...table, rows }))
     printed = true
   }
   if (printed || errors.length > 0 || flags.bool('ignore-not-found')) return
@@ -256,7 +256,7 @@ async function printTables(
 async function printObjects(
   context: CommandContext,
   selections: readonly Selection[],
-  print: (object: KubeObject) => string,
+  print: ObjectPrinter,
   errors: unknown[],
 ): Promise<void> {
   const { flags, streams } = context
@@ -269,7 +269,7 @@ async function printObjects(
   if (flags.text('sort-by')) items = (await import('../printing/sort-by.ts')).sortObjects(items, flags.text('sort-by'))
   const list = { apiVersion: 'v1', items, kind: 'List', metadata: { resourceVersion: '' } }
   try {
-    streams.out(print(single && items.length === 1 ? items[0]! : (list as unknown as KubeObject)))
+    streams.out(...print(single && items.length === 1 ? items[0]! : (list as unknown as KubeObject)))
   } catch (error) {
     errors.push(error)
   }

@@ -187,7 +187,7 @@ async function change(context: CommandContext, what: 'label' | 'annotation'): Pr
     if (given.bool('list')) {
       if (!one) streams.out(`Listing ${field} for ${info.resource.kind}.${info.resource.group}/${info.name}:\n`)
       for (const key of Object.keys(after).sort()) streams.out(`${one ? '' : ' '}${key}=${after[key]}\n`)
-    } else if (printObject) streams.out(printObject(shown))
+    } else if (printObject) streams.out(...printObject(shown))
     else {
       const word = added && removed ? 'modified' : added ? 'labeled' : removed ? 'unlabeled' : 'not labeled'
       operationPrinter(context, what === 'annotation' ? 'annotated' : word, dryRun)(shown)

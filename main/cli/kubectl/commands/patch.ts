@@ -97,7 +97,7 @@ export const patchCommand: Command = {
       const word = jsonEqual(before, after) ? 'patched (no change)' : 'patched'
       const record = recordPatch(context)
       if (record && !here) after = await patchObject(context, info, 'merge', record, settings)
-      if (printObject) context.streams.out(printObject(after))
+      if (printObject) context.streams.out(...printObject(after))
       else operationPrinter(context, word)(after)
     })
   },

@@ -4,11 +4,22 @@ import { floatOf, parseQuantity } from '../../../api/machinery/quantity.ts'
 import { CliError, usageError } from '../../common/cli-error.ts'
 import { refused } from '../../common/unsimulated-flags.ts'
 import type { Command, CommandContext } from '../command.ts'
-import { TabWriter } from '../../common/tab-writer.ts'
+import { TabWriter, type CellMeaning } from '../../common/tab-writer.ts'
 import { aggregated } from '../../common/connection/mapper.ts'
 import { requestJson } from '../resources/requests.ts'
 import { keyOf } from '../../../api/machinery/object.ts'
 import { unknownChoice, withMistake, wrongArguments } from '../../common/mistake.ts'
+import {
+  namespaceType,
+  nodeType,
+  objectMeaning,
+  podType,
+  type ObjectName,
+  type ObjectType,
+} from '../../common/marks/meanings.ts'
+import type { Printed } from '../../common/marks/printed.ts'
+import { namesOf } from '../printing/cell-meanings.ts'
+import { columnMeaning } from '../printing/column-descriptions.ts'
 
 /** `kubectl top` shows usage from the Metrics API (metrics.k8s.io). */
 export const topCommand: Command = {
@@ -178,9 +189,27 @@ async function measured<T extends KubeObject>(
 }
 
 /** Upstream ends every cell with a tab, the last one too. */
-function usageTable(): { row(cells: readonly string[]): void; flush(): string } {
+function usageTable(
+  { flags }: CommandContext,
+  type: ObjectType,
+  headings: readonly string[],
+): { row(cells: readonly string[], object?: ObjectName): void; print(): Printed } {
   const writer = new TabWriter()
-  return { row: (cells) => writer.row([...cells, '']), flush: () => writer.flush() }
+  const namespaceOf = namesOf(namespaceType)
+  const hasContainers = headings.includes('POD')
+  const headingMeaning = (heading: string): CellMeaning =>
+    hasContainers && heading === 'NAME'
+      ? columnMeaning(type, '', 'The name of the container.')
+      : columnMeaning(type, heading, 'The pod that the container is in.')
+  if (!flags.bool('no-headers')) writer.row([...headings, ''], () => headings.map(headingMeaning))
+  const meaningsOf = ({ namespace = '', name }: ObjectName): CellMeaning[] => [
+    ...(headings[0] === 'NAMESPACE' ? [namespaceOf(namespace)] : []),
+    objectMeaning(type, { namespace, name }),
+  ]
+  return {
+    row: (cells, object) => writer.row([...cells, ''], object && (() => meaningsOf(object))),
+    print: () => writer.print(),
+  }
 }
 
 async function topNodes(context: CommandContext, metricsApi: string): Promise<void> {
@@ -194,25 +223,28 @@ async function topNodes(context: CommandContext, metricsApi: string): Promise<vo
       (flags.bool('show-capacity') ? node.status?.capacity : node.status?.allocatable) as Amounts | undefined,
     ]),
   )
-  const writer = usageTable()
-  if (!flags.bool('no-headers')) writer.row(['NAME', 'CPU(cores)', 'CPU(%)', 'MEMORY(bytes)', 'MEMORY(%)'])
+  const writer = usageTable(context, nodeType, ['NAME', 'CPU(cores)', 'CPU(%)', 'MEMORY(bytes)', 'MEMORY(%)'])
   for (const { key, usage } of sorted(
     metrics.map((one) => ({ key: one.metadata.name, usage: usageOf(one.usage) })),
     flags.text('sort-by'),
   )) {
     const total = usageOf(totals.get(key))
     const share = (used: number, of: number): string => (of > 0 ? `${Math.floor((used / of) * 100)}%` : '<unknown>')
-    writer.row([
-      key,
-      cpuText(usage),
-      share(usage.cpu, total.cpu),
-      memoryText(usage),
-      share(usage.memoryBytes, total.memoryBytes),
-    ])
+    writer.row(
+      [
+        key,
+        cpuText(usage),
+        share(usage.cpu, total.cpu),
+        memoryText(usage),
+        share(usage.memoryBytes, total.memoryBytes),
+      ],
+      { name: key },
+    )
     totals.delete(key)
   }
-  for (const name of [...totals.keys()].sort()) writer.row([name, '<unknown>', '<unknown>', '<unknown>', '<unknown>'])
-  streams.out(writer.flush())
+  for (const name of [...totals.keys()].sort())
+    writer.row([name, '<unknown>', '<unknown>', '<unknown>', '<unknown>'], { name })
+  streams.out(...writer.print())
 }
 
 async function topPods(context: CommandContext, metricsApi: string): Promise<void> {
@@ -230,23 +262,21 @@ async function topPods(context: CommandContext, metricsApi: string): Promise<voi
     })),
     flags.text('sort-by'),
   )
-  const writer = usageTable()
-  if (!flags.bool('no-headers'))
-    writer.row([
-      ...(everywhere ? ['NAMESPACE'] : []),
-      ...(inside ? ['POD', 'NAME'] : ['NAME']),
-      'CPU(cores)',
-      'MEMORY(bytes)',
-    ])
+  const writer = usageTable(context, podType, [
+    ...(everywhere ? ['NAMESPACE'] : []),
+    ...(inside ? ['POD', 'NAME'] : ['NAME']),
+    'CPU(cores)',
+    'MEMORY(bytes)',
+  ])
   for (const { pod, usage } of rows) {
     const place = everywhere ? [pod.metadata.namespace ?? ''] : []
-    if (!inside) writer.row([...place, pod.metadata.name, cpuText(usage), memoryText(usage)])
+    if (!inside) writer.row([...place, pod.metadata.name, cpuText(usage), memoryText(usage)], pod.metadata)
     else
       for (const one of sorted(
         (pod.containers ?? []).map(({ name, usage: used }) => ({ key: name, usage: usageOf(used) })),
         flags.text('sort-by'),
       ))
-        writer.row([...place, pod.metadata.name, one.key, cpuText(one.usage), memoryText(one.usage)])
+        writer.row([...place, pod.metadata.name, one.key, cpuText(one.usage), memoryText(one.usage)], pod.metadata)
   }
   if (flags.bool('sum')) {
     const blanks = new Array<string>((everywhere ? 1 : 0) + (inside ? 2 : 1)).fill('')
@@ -254,7 +284,7 @@ async function topPods(context: CommandContext, metricsApi: string): Promise<voi
     writer.row([...blanks, '________', '________'])
     writer.row([...blanks, cpuText(total), memoryText(total)])
   }
-  streams.out(writer.flush())
+  streams.out(...writer.print())
 }
 
 /** The metrics API selects only by name and namespace, so newer releases apply --field-selector to the pods instead. */

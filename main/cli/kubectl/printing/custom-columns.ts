@@ -4,9 +4,11 @@ import { findAll, relaxedPath, type JsonPathTemplate } from './json-path.ts'
 import { plainText } from './plain-text.ts'
 import { TabWriter } from '../../common/tab-writer.ts'
 import { withMistake, wrongForm } from '../../common/mistake.ts'
+import { objectMeaning } from '../../common/marks/meanings.ts'
+import { toned, type Printed } from '../../common/marks/printed.ts'
 
 /** The printer for `-o custom-columns=NAME:.metadata.name,…`. */
-export function customColumns(spec: string, noHeaders: boolean): (objects: readonly KubeObject[]) => string {
+export function customColumns(spec: string, noHeaders: boolean): (objects: readonly KubeObject[]) => Printed {
   const columns = spec.split(',').map((part) => {
     const at = part.indexOf(':')
     if (at < 0)
@@ -23,7 +25,7 @@ export function customColumns(spec: string, noHeaders: boolean): (objects: reado
  * The printer for `-o custom-columns-file`: a line of headers, then a line of paths. As upstream, it ignores
  * --no-headers.
  */
-export function customColumnsOfFile(text: string): (objects: readonly KubeObject[]) => string {
+export function customColumnsOfFile(text: string): (objects: readonly KubeObject[]) => Printed {
   const [headers, paths] = text.split('\n')
   if (!headers)
     throw new CliError(
@@ -47,19 +49,26 @@ interface Column {
   readonly path: JsonPathTemplate
 }
 
-function printerOf(columns: readonly Column[], noHeaders: boolean): (objects: readonly KubeObject[]) => string {
+function printerOf(columns: readonly Column[], noHeaders: boolean): (objects: readonly KubeObject[]) => Printed {
   const writer = new TabWriter()
   // A watch calls the printer many times, but prints the header only once.
-  if (!noHeaders) writer.row(columns.map((column) => column.header))
+  if (!noHeaders)
+    writer.row(
+      columns.map((column) => column.header),
+      () => columns.map(() => toned('muted')),
+    )
   return (objects) => {
     for (const object of objects) {
-      writer.row(
-        columns.map(({ path }) => {
-          const values = findAll(path, object, true)
-          return values.length === 0 ? '<none>' : values.map(plainText).join(',')
-        }),
-      )
+      const cells = columns.map(({ path }) => {
+        const values = findAll(path, object, true)
+        return values.length === 0 ? '<none>' : values.map(plainText).join(',')
+      })
+      // The paths can give any text, so only the first cell that is the object's own name stands for it.
+      writer.row(cells, () => {
+        const nameAt = cells.indexOf(object.metadata?.name ?? '')
+        return cells.map((_, index) => (index === nameAt ? objectMeaning(object, object.metadata) : undefined))
+      })
     }
-    return writer.flush()
+    return writer.print()
   }
 }

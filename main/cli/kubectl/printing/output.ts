@@ -7,13 +7,15 @@ import { sprintf } from '../../../api/machinery/go-template/sprintf.ts'
 import type { DryRun } from '../settings.ts'
 import { customColumns, customColumnsOfFile } from './custom-columns.ts'
 import { goTemplatePrinter } from './go-template.ts'
-import { inheritStructOrder, printJson } from './go-json.ts'
-import { printYaml } from './go-yaml.ts'
+import { inheritStructOrder } from './go-json.ts'
+import { markedJson, markedYaml } from './marked-documents.ts'
 import { refuseLargeInteger } from './large-integers.ts'
 import { printKyaml } from './kyaml.ts'
 import { compileJsonPath, printJsonPath, type JsonPathTemplate } from './json-path.ts'
 import { fileLines, fileText } from '../../common/file-text.ts'
 import { withMistake, unknownChoice } from '../../common/mistake.ts'
+import { objectMeaning } from '../../common/marks/meanings.ts'
+import { joined, marked, type Printed } from '../../common/marks/printed.ts'
 
 export const objectFormats: readonly string[] = [
   'go-template',
@@ -70,11 +72,13 @@ export const objectOutputFlags: readonly Flag[] = [
   ...shared,
 ]
 
+export type ObjectPrinter = (object: KubeObject) => Printed
+
 /** Returns the printer for -o, or undefined for table output. Throws kubectl's error for an unknown format. */
 export function objectPrinter(
   context: CommandContext,
   known: readonly string[] = tableFormats,
-): ((object: KubeObject) => string) | undefined {
+): ObjectPrinter | undefined {
   const print = formatPrinter(context, known)
   if (!print || context.flags.text('output') === 'name') return print
   return (object) => {
@@ -83,7 +87,7 @@ export function objectPrinter(
   }
 }
 
-function formatPrinter(context: CommandContext, known: readonly string[]): ReturnType<typeof objectPrinter> {
+function formatPrinter(context: CommandContext, known: readonly string[]): ObjectPrinter | undefined {
   const { flags } = context
   const template = flags.has('template') && flags.text('template') !== ''
   const output = template && !(flags.changed('output') && flags.text('output')) ? 'go-template' : flags.text('output')
@@ -96,36 +100,38 @@ function formatPrinter(context: CommandContext, known: readonly string[]): Retur
   const allowMissing = !flags.has('allow-missing-template-keys') || flags.bool('allow-missing-template-keys')
   const clean = (object: KubeObject): KubeObject =>
     flags.has('show-managed-fields') && flags.bool('show-managed-fields') ? object : withoutManagedFields(object)
+  const isStored = !isLocal(context) && (!flags.has('dry-run') || flags.text('dry-run') === 'none')
   let printed = 0
   switch (format) {
     case 'json':
-      return (object) => printJson(clean(object))
+      return (object) => markedJson(clean(object))
     case 'yaml':
-      return (object) => `${printed++ > 0 ? '---\n' : ''}${printYaml(clean(object))}`
+      return (object) => joined([printed++ > 0 ? '---\n' : '', markedYaml(clean(object))])
     case 'name':
-      return (object) =>
-        itemsOf(object)
-          .map((item) => `${nameOf(item)}\n`)
-          .join('')
+      return (object) => joined(itemsOf(object).flatMap((item) => [isStored ? linkedName(item) : nameOf(item), '\n']))
     case 'kyaml':
-      return (object) => printKyaml(clean(object))
+      return (object) => [printKyaml(clean(object))]
     case 'jsonpath':
     case 'jsonpath-as-json':
     case 'jsonpath-file': {
       const given = templateOf(context, format, argument)
       const template = compileJsonPath(given)
-      return (object) => jsonPathText(template, object, { asJson: format === 'jsonpath-as-json', allowMissing }, given)
+      return (object) => [
+        jsonPathText(template, object, { asJson: format === 'jsonpath-as-json', allowMissing }, given),
+      ]
     }
     case 'go-template':
     case 'template':
     case 'go-template-file':
-    case 'templatefile':
-      return goTemplatePrinter(
+    case 'templatefile': {
+      const print = goTemplatePrinter(
         templateOf(context, format, argument),
         allowMissing,
         (text) => context.streams.out(text),
         context.environment.templateStepsMax,
       )
+      return (object) => [print(object)]
+    }
     default: {
       const given = flags.text('template') && at < 0 ? '' : argument
       if (given === '') throw new CliError('custom-columns format specified but no custom columns given')
@@ -191,8 +197,16 @@ export function operationPrinter(
 ): (object: KubeObject) => void {
   const print = objectPrinter(context, objectFormats)
   const suffix = `${operation === '' ? '' : ` ${operation}`}${dryRun === 'client' ? ' (dry run)' : dryRun === 'server' ? ' (server dry run)' : ''}`
-  return (object) => context.streams.out(print ? print(object) : `${nameOf(object)}${suffix}\n`)
+  const isLinked = dryRun === 'none' && !isLocal(context) && operation !== 'pruned'
+  return (object) =>
+    context.streams.out(...(print?.(object) ?? joined([isLinked ? linkedName(object) : nameOf(object), suffix, '\n'])))
 }
+
+const isLocal = ({ flags }: CommandContext): boolean => flags.has('local') && flags.bool('local')
+
+/** `nameOf`, as a link to the object. */
+export const linkedName = (object: KubeObject): Printed =>
+  marked(nameOf(object), () => objectMeaning(object, object.metadata))
 
 function itemsOf(object: KubeObject): KubeObject[] {
   const list = object as KubeObject & { items?: KubeObject[] }

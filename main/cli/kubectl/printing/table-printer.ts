@@ -1,9 +1,13 @@
 import type { Table } from '../../../api/machinery/table.ts'
 import { shortHumanDuration } from '../../../api/machinery/time.ts'
-import { TabWriter } from '../../common/tab-writer.ts'
+import type { Printed } from '../../common/marks/printed.ts'
+import { TabWriter, type CellMeaning } from '../../common/tab-writer.ts'
+import { cellReader, ownName, type CellReader, type TableSubject } from './cell-meanings.ts'
+import { columnMeaning } from './column-descriptions.ts'
 import { plainText } from './plain-text.ts'
 
 export interface TablePrintOptions {
+  readonly subject: TableSubject
   readonly wide: boolean
   readonly noHeaders: boolean
   readonly showLabels: boolean
@@ -15,8 +19,18 @@ export interface TablePrintOptions {
 
 interface RowMetadata {
   readonly namespace?: string
+  readonly name?: string
+  readonly uid?: string
   readonly labels?: Readonly<Record<string, string>>
   readonly creationTimestamp?: string
+}
+
+interface Column {
+  readonly heading: string
+  readonly description?: string
+  readonly isName?: boolean
+  /** The label that -L shows here. */
+  readonly label?: string
 }
 
 /** Prints the server's Table as kubectl does. Rows printed in one call are aligned together. */
@@ -36,21 +50,38 @@ export class TablePrinter {
   }
 
   /** Formats a Table's rows, preceded by the header on the first call. */
-  print(table: Table, event?: string): string {
-    const { wide, noHeaders, showLabels, labelColumns, withNamespace, namePrefix } = this.#options
+  print(table: Table, event?: string): Printed {
+    const { subject, wide, noHeaders, showLabels, labelColumns, withNamespace, namePrefix } = this.#options
     this.remember(table)
     const nameIndex = this.#columns.findIndex(({ format }) => format === 'name')
     const shown = this.#columns.flatMap((column, index) => (wide || column.priority === 0 ? [index] : []))
+    const columns: Column[] = [
+      ...(event ? [{ heading: 'EVENT' }] : []),
+      ...(withNamespace ? [{ heading: 'NAMESPACE' }] : []),
+      ...shown.map((index) => {
+        const { name, description } = this.#columns[index]!
+        return { heading: name.toUpperCase(), description, isName: index === nameIndex }
+      }),
+      ...labelColumns.map((name) => ({ heading: labelHeader(name), label: name })),
+      ...(showLabels ? [{ heading: 'LABELS' }] : []),
+    ]
+    const headings = columns.map(({ heading }) => heading)
     if (!noHeaders && !this.#headerPrinted) {
-      const header = shown.map((index) => this.#columns[index]!.name.toUpperCase())
-      this.#writer.row([
-        ...(event ? ['EVENT'] : []),
-        ...(withNamespace ? ['NAMESPACE'] : []),
-        ...header,
-        ...labelColumns.map(labelHeader),
-        ...(showLabels ? ['LABELS'] : []),
-      ])
+      this.#writer.row(headings, () =>
+        columns.map(({ heading, description, label }) =>
+          label === undefined
+            ? columnMeaning(subject, heading, description)
+            : columnMeaning(subject, '', `The value of the label ${label}.`),
+        ),
+      )
       this.#headerPrinted = true
+    }
+    let readers: (CellReader | undefined)[] | undefined
+    const meaningsOf = (line: readonly string[], metadata: RowMetadata): CellMeaning[] => {
+      readers ??= columns.map(({ heading, isName, label }) =>
+        isName ? ownName(subject) : label === undefined ? cellReader(subject, heading, headings) : undefined,
+      )
+      return readers.map((read, index) => read?.(line[index]!, line, metadata))
     }
     for (const row of table.rows) {
       const metadata = ((row.object as { metadata?: RowMetadata } | undefined)?.metadata ?? {}) as RowMetadata
@@ -63,10 +94,11 @@ export class TablePrinter {
         ...labelColumns.map((name) => labels[name] ?? ''),
         ...(showLabels ? [labelsText(labels)] : []),
       ]
-      // A tab in a cell starts another column.
-      this.#writer.row(line.join('\t').split('\t'))
+      // A tab in a cell starts another column, so the cells no longer belong to their headings.
+      if (line.some((cell) => cell.includes('\t'))) this.#writer.row(line.join('\t').split('\t'))
+      else this.#writer.row(line, () => meaningsOf(line, metadata))
     }
-    return this.#writer.flush()
+    return this.#writer.print()
   }
 }
 

@@ -1,7 +1,7 @@
 import type { Pod } from '../../../generated/types.ts'
 import { isPodReady, podCondition, schedulingFailure } from '../../../machinery/pod.ts'
 import { filterResults } from '../../../machinery/scheduler-message.ts'
-import { brief, type Brief, type Relation, type State } from '../../kind.ts'
+import { brief, type Brief, type HealthMark, type Relation, type State } from '../../kind.ts'
 import { podSummary } from './pod-columns.ts'
 
 /** A failed pull and the back-off that follows it are one state. */
@@ -24,6 +24,17 @@ function faultOf({ status = {} }: Pod): Brief | undefined {
       return { tone: 'failed', texts: waitingTexts.get(waiting.reason) ?? [waiting.reason] }
   }
   return undefined
+}
+
+/** The mark of a pod or container that shows this word, such as `Init:Error`. Any other reason is a fault, as above. */
+export function podStatusMark(status: string, isReady = true): HealthMark | undefined {
+  const word = status.replace(/^Init:/, '')
+  if (word === 'Running') return isReady ? 'running' : 'pending'
+  if (word === 'Completed' || word === 'Succeeded') return 'completed'
+  if (word === 'Terminating') return 'terminating'
+  if (word === 'Unknown') return 'unknown'
+  if (startingReasons.includes(word) || /^(Pending|SchedulingGated|NotReady|\d+\/\d+)$/.test(word)) return 'pending'
+  return word === '' ? undefined : 'failed'
 }
 
 export function podHealth(pod: Pod): State {

@@ -72,6 +72,7 @@ export const createTokenCommand: Command = {
     }
     if (!answer.status?.token) throw new CliError('failed to create token: no token in server response')
     const print = objectPrinter(context, objectFormats)
-    streams.out(print ? print(inStructOrder(answer)) : answer.status.token)
+    if (print) streams.out(...print(inStructOrder(answer)))
+    else streams.out(answer.status.token)
   },
 }

@@ -115,10 +115,10 @@ const history: Command = {
         if (revision > 0 && !revisions.some(({ number }) => number === revision))
           throw new CliError('unable to find the specified revision')
         for (const { number, object, shown = object } of revisions)
-          if (revision === 0 || number === revision) streams.out(print(shown))
+          if (revision === 0 || number === revision) streams.out(...print(shown))
         return
       }
-      if (print) return streams.out(print(info.object))
+      if (print) return streams.out(...print(info.object))
       if (revision === 0) {
         streams.out(`${nameOf(info.object)} \n${historyTable(revisions)}\n`)
         return
