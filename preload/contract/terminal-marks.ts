@@ -43,6 +43,22 @@ export interface Choice {
   /** As the list shows it, such as `-o, --output=`. */
   readonly label: string
   readonly description?: string
+  /** The ordinary keys that type this choice. A click sends them. They never include Enter or an escape sequence. */
+  readonly keys: string
+}
+
+/** The part of Tab's list that is drawn. Without choices, it says that Tab found nothing. */
+export interface ShownChoices {
+  readonly choices: readonly Choice[]
+  /** The position of the first of these in the whole list. */
+  readonly first: number
+  readonly total: number
+  /** A position in the whole list. */
+  readonly selected?: number
+  /** The length of the longest label in the whole list, so that scrolling moves no column. */
+  readonly labelLength: number
+  /** How many characters before the cursor the labels begin. */
+  readonly typedLength: number
 }
 
 /** What the line editor holds. Only the last one counts. */
@@ -51,6 +67,9 @@ export interface EditedLine {
   readonly text: string
   /** In UTF-16 units. */
   readonly cursor: number
+  /** The rest of a line from the history, to draw in grey after the cursor. */
+  readonly suggestion?: string
+  readonly list?: ShownChoices
 }
 
 /** What happens at one point of the output. `shell` tells a shell's moments from those of one that it started. */

@@ -24,6 +24,7 @@ import { useConnection } from './connection.ts'
 import { emptyPromptMachine } from './empty-prompt.ts'
 import { useTerminalKeys } from './keys.ts'
 import { SpanIndex } from './links/span-index.ts'
+import LineHelp from './line/LineHelp.vue'
 import { MarkedWriter } from './marked-writer.ts'
 import { useNeededHeight } from './needed-height.ts'
 import PinnedLines from './PinnedLines.vue'
@@ -191,6 +192,7 @@ watch(
       </div>
     </TerminalMenu>
     <PinnedLines v-if="commandStart && !isExam && !searching" :terminal="terminal" :start="commandStart" />
+    <LineHelp :terminal="terminal" :session-id="session.id" />
     <TerminalSearch v-if="searching" ref="searchBox" :search="search" @close="closeSearch" />
   </div>
 </template>

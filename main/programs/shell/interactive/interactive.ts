@@ -1,7 +1,7 @@
 import { userName } from '../../../node/runtime/files/accounts.ts'
 import { failureOf } from '../../../node/runtime/processes/failure.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
-import { complete } from './completion.ts'
+import { complete, offerChoices } from './completion.ts'
 import { partialCommand } from './completion-words.ts'
 import { FunctionReturn, Interrupted, LoopControl, ShellExit } from '../execution/control-flow.ts'
 import { editCommandLine } from './external-editor.ts'
@@ -48,6 +48,7 @@ export async function runInteractively(interpreter: Interpreter, invocation: Inv
       bracketedPaste: isModern,
       mark: { type: 'prompt', shell, machine: context.stack.machine, isContinued: pending !== '' },
       complete: (before) => complete(interpreter, pending + before),
+      choices: { earlierLines: pending, offer: (line) => offerChoices(interpreter, line) },
       ...(state.flavour === 'bash' ? { edit: (line) => editCommandLine(interpreter, line) } : {}),
     })
     if (typeof text !== 'string') return text

@@ -15,12 +15,17 @@ export class KeyReader {
     this.#context = context
   }
 
+  /** Whether more input arrived together with the last key, as in a paste or a button's command. */
+  get hasTypedAhead(): boolean {
+    return this.#next < this.#characters.length
+  }
+
   /**
    * Reads one key, or undefined at end of input. With `loneEscape`, an Escape with no input right after it is a key.
    */
   async key(loneEscape = false): Promise<string | undefined> {
     let key = await this.character()
-    if (key !== escape || (loneEscape && this.#next === this.#characters.length)) return key
+    if (key !== escape || (loneEscape && !this.hasTypedAhead)) return key
     do {
       const more = await this.character()
       if (more === undefined) return undefined

@@ -37,9 +37,14 @@ export class LineDisplay {
     return '\b \b'
   }
 
+  /** What the next `redraw` begins with. It erases the prompt and the line. */
+  get erasure(): string {
+    return `${move(this.#cursor.row, 'A')}\r\x1b[J`
+  }
+
   /** Redraws the prompt and line, and leaves the cursor between `before` and `after`. */
   redraw(before: string, after: string): string {
-    const text = `${move(this.#cursor.row, 'A')}\r\x1b[J${before}${after}`
+    const text = this.erasure + before + after
     this.#cursor = this.#advance(origin, before)
     if (after === '') return text
     const end = this.#advance(this.#cursor, after)

@@ -1,11 +1,15 @@
-import type { Moment } from '../../../../preload/contract/terminal-marks.ts'
+import type { EditedLine, Moment } from '../../../../preload/contract/terminal-marks.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
 import type { Terminal } from '../../../node/runtime/processes/terminal.ts'
-import { historyLimit, historyWords } from './history-file.ts'
+import { ChoiceList, type ChoiceSource } from './choice-list.ts'
+import type { LineEdit } from './completion-offer.ts'
+import { historyLimit } from './history-file.ts'
 import { KeyReader } from './key-reader.ts'
-import { LineBuffer } from './line-buffer.ts'
-import { LineDisplay } from './line-display.ts'
+import type { LineBuffer } from './line-buffer.ts'
 import { commandOf, prefixKey, type LineCommand } from './line-keys.ts'
+import { LineState } from './line-state.ts'
+import { LineWriter, visible } from './line-writer.ts'
+import { suggestionFor, takenPart } from './suggestion.ts'
 
 /** The user cancelled the line with Ctrl-C. */
 export const lineCancelled = Symbol('cancelled')
@@ -23,55 +27,52 @@ export interface Completion {
 export interface LineOptions {
   /** Asks the terminal to mark pasted text, which is then inserted and not read as keys. */
   readonly bracketedPaste?: boolean
-  /** Marks the start of the prompt's last row, each time that is drawn anew. */
+  /** Marks the start of the prompt's last row, each time that is drawn anew. The line is then marked too. */
   readonly mark?: Moment
   complete?(beforeCursor: string): Promise<Completion>
+  /** In a terminal that takes marks, Tab uses this in place of `complete`. */
+  readonly choices?: ChoiceSource
   /** Handles Ctrl-X Ctrl-E: opens the line in an external editor and returns the edited text. */
   edit?(line: string): Promise<string>
 }
 
 const pasteModeOn = '\x1b[?2004h'
 const pasteModeOff = '\x1b[?2004l'
-const killRingMax = 10
 const countMax = 1_000
-const kills: readonly (LineCommand | undefined)[] = [
-  'kill-line',
-  'unix-line-discard',
-  'unix-word-rubout',
-  'kill-word',
-  'backward-kill-word',
-]
+/** The window cannot draw more of a suggestion than this. */
+const suggestionShownMax = 1_000
 
-/** Reads lines from a terminal as readline does. The keys are in `line-keys.ts`. */
+/**
+ * Reads lines from a terminal as readline does. The keys are in `line-keys.ts`. In a terminal that takes marks, a
+ * shell's line also has Tab's list and a suggestion from history, which the window draws from the `line` mark.
+ */
 export class LineEditor {
   readonly #context: ProcessContext
   readonly #terminal: Terminal
   readonly #history: string[]
   readonly #keys: KeyReader
-  readonly #display: LineDisplay
-  /** Killed (cut) text, most recent first. */
-  readonly #killRing: string[] = []
-  /** Edited lines by history index. The new line's index is one past the last history entry. */
-  readonly #lines = new Map<number, LineBuffer>()
-  #place = 0
+  readonly #state: LineState
+  readonly #writer: LineWriter
   #prompt = ''
   /** Restores the terminal for the command that runs next. */
   #leaveMode = ''
-  #previous: LineCommand | undefined
-  #mark = 0
-  /** Whether the last kill command removed any text. */
-  #killed = false
-  /** The length of the last yank. */
-  #yanked = 0
-  #lastArgument = { back: 0, word: -1, inserted: false }
   #lastSearch = ''
+  #isMarked = false
+  /** The line continues a command, so it is not the start of any history line. */
+  #isContinued = false
+  /** Whether the window has been told of the line since the last key. */
+  #isPublished = false
+  #list: ChoiceList | undefined
+  /** The suggestion that the window has been told of. Keys that were typed ahead have none to take. */
+  #suggestion = ''
 
   constructor(context: ProcessContext, terminal: Terminal, history: string[] = []) {
     this.#history = history
     this.#context = context
     this.#terminal = terminal
     this.#keys = new KeyReader(context)
-    this.#display = new LineDisplay(terminal)
+    this.#state = new LineState(history)
+    this.#writer = new LineWriter(context, terminal)
   }
 
   remember(line: string): void {
@@ -82,23 +83,21 @@ export class LineEditor {
 
   async readLine(prompt: string, options: LineOptions = {}): Promise<Outcome> {
     this.#terminal.raw = true
-    this.#lines.clear()
-    this.#place = this.#history.length
-    this.#previous = undefined
-    this.#mark = 0
+    this.#state.startLine()
     this.#prompt = prompt.slice(prompt.lastIndexOf('\n') + 1)
+    this.#isMarked = this.#writer.isBold = this.#terminal.takesMarks && options.mark !== undefined
+    this.#isContinued = options.mark?.type === 'prompt' && options.mark.isContinued
+    this.#list = this.#isMarked && options.choices ? new ChoiceList(options.choices) : undefined
+    this.#suggestion = ''
     try {
-      this.#display.reset()
-      this.#display.append(this.#prompt)
-      const text = options.bracketedPaste ? pasteModeOn + prompt : prompt
-      await this.#context.write(2, text, options.mark && [[text.length - this.#prompt.length, 0, options.mark]])
+      await this.#writer.start(options.bracketedPaste ? pasteModeOn + prompt : prompt, this.#prompt, options.mark)
       this.#leaveMode = options.bracketedPaste ? pasteModeOff : ''
       for (;;) {
-        const outcome = await this.#handle(await this.#keys.key(), options)
+        const key = await this.#keys.key(this.#list?.isShown)
+        this.#isPublished = false
+        const outcome = await this.#handle(key, options)
         if (outcome !== undefined) return outcome
-        const line = this.#line
-        if (options.mark)
-          this.#terminal.mark({ type: 'line', text: line.text(), cursor: line.text(0, line.cursor).length })
+        await this.#publish()
       }
     } finally {
       this.#terminal.raw = false
@@ -106,9 +105,7 @@ export class LineEditor {
   }
 
   get #line(): LineBuffer {
-    let line = this.#lines.get(this.#place)
-    if (!line) this.#lines.set(this.#place, (line = new LineBuffer(this.#history[this.#place])))
-    return line
+    return this.#state.line
   }
 
   /**
@@ -130,6 +127,22 @@ export class LineEditor {
     if (key === undefined) return endOfInput
     const command = commandOf(key)
     const count = digits === '' ? undefined : Math.min(countMax, Number(digits))
+    const suggested = takenPart(this.#suggestion, command)
+    this.#suggestion = ''
+    const listed = await this.#list?.press(key, this.#line, this.#keys.hasTypedAhead)
+    if (listed === undefined && suggested === '') return this.#run(command, key, count, options)
+    const edit = listed ?? { remove: 0, insert: suggested }
+    if (edit !== 'handled') await this.#apply(edit)
+    this.#state.previous = 'complete'
+    return undefined
+  }
+
+  async #run(
+    command: LineCommand | undefined,
+    key: string,
+    count: number | undefined,
+    options: LineOptions,
+  ): Promise<Outcome | undefined> {
     const line = this.#line
     switch (command) {
       case 'insert-comment':
@@ -148,16 +161,14 @@ export class LineEditor {
       case 'reverse-search-history':
       case 'forward-search-history': {
         const ending = await this.#search(command === 'reverse-search-history' ? -1 : 1)
-        this.#previous = command
+        this.#state.previous = command
         return ending === '' ? undefined : this.#handle(ending, options)
       }
       case 'complete':
-        await this.#complete(options)
+        await this.#completeAsBash(options)
         break
       case 'clear-screen':
-        this.#display.reset()
-        await this.#write('\x1b[H\x1b[2J')
-        if (options.mark) this.#terminal.mark(options.mark)
+        await this.#writer.clearScreen(options.mark)
         await this.#redraw()
         break
       case 'suspend':
@@ -165,7 +176,7 @@ export class LineEditor {
         if (this.#context.ignores('TSTP')) break
         await this.#context.suspend()
         this.#terminal.raw = true
-        this.#display.reset()
+        this.#writer.reset()
         await this.#redraw()
         break
       case 'quoted-insert':
@@ -175,9 +186,7 @@ export class LineEditor {
       case 'bracketed-paste-begin': {
         const text = await this.#keys.pastedText()
         if (text === undefined) return this.#leave('^C\n', lineCancelled)
-        const atEnd = line.cursor === line.length
-        line.insert(text, true)
-        await (atEnd ? this.#write(this.#display.append(visible(text))) : this.#redraw())
+        await this.#apply({ remove: 0, insert: text })
         break
       }
       case undefined:
@@ -186,145 +195,38 @@ export class LineEditor {
         if (command === 'end-of-file' && line.length === 0) return this.#leave('\n', endOfInput)
         await this.#editAndShow(command, key, count)
     }
-    this.#previous = command
+    this.#state.previous = command
     return undefined
   }
 
-  async #editAndShow(command: LineCommand, key: string, count: number | undefined): Promise<void> {
+  #editAndShow(command: LineCommand, key: string, count: number | undefined): Promise<void> {
     const line = this.#line
     const atEnd = line.cursor === line.length && count === undefined
     const erasesAscii = command === 'backward-delete-char' && /^[ -~]$/.test(line.characters.at(-1) ?? '')
-    if (command === 'yank-last-arg') this.#yankLastArgument(count)
-    else
-      for (let round = 0; round < (count ?? 1); round++) {
-        this.#edit(command, key)
-        this.#previous = command
-      }
-    if (atEnd && command === 'self-insert') return this.#write(this.#display.append(visible(key)))
-    if (atEnd && erasesAscii && this.#display.canBackspace) return this.#write(this.#display.backspace())
+    this.#state.run(command, key, count)
+    if (atEnd && command === 'self-insert') return this.#writer.append(key, this.#mark())
+    if (atEnd && erasesAscii && this.#writer.canBackspace) return this.#writer.backspace(this.#mark())
     return this.#redraw()
   }
 
-  #edit(command: LineCommand, key: string): void {
+  /** Makes an edit at the cursor, as one step of undo, and shows it. */
+  #apply({ remove, insert }: LineEdit): Promise<void> {
     const line = this.#line
-    const { cursor, length } = line
-    switch (command) {
-      case 'self-insert':
-        return line.insert(key)
-      case 'beginning-of-line':
-        return line.moveTo(0)
-      case 'end-of-line':
-        return line.moveTo(length)
-      case 'backward-char':
-        return line.moveTo(cursor - 1)
-      case 'forward-char':
-        return line.moveTo(cursor + 1)
-      case 'backward-word':
-        return line.moveTo(line.wordStart())
-      case 'forward-word':
-        return line.moveTo(line.wordEnd())
-      case 'exchange-point-and-mark':
-        line.moveTo(this.#mark)
-        return void (this.#mark = cursor)
-      case 'end-of-file':
-      case 'delete-char':
-        return void line.replace(cursor, Math.min(length, cursor + 1), '')
-      case 'backward-delete-char':
-        return void line.replace(Math.max(0, cursor - 1), cursor, '')
-      case 'delete-horizontal-space':
-        return line.deleteBlanksAround()
-      case 'kill-line':
-        return this.#kill(length)
-      case 'unix-line-discard':
-        return this.#kill(0)
-      case 'unix-word-rubout':
-        return this.#kill(line.blankWordStart())
-      case 'kill-word':
-        return this.#kill(line.wordEnd())
-      case 'backward-kill-word':
-        return this.#kill(line.wordStart())
-      case 'yank':
-        return this.#yank(cursor)
-      case 'yank-pop':
-        if (this.#previous !== 'yank' && this.#previous !== 'yank-pop') return void (this.#yanked = 0)
-        if (this.#yanked === 0) return
-        this.#killRing.push(this.#killRing.shift()!)
-        return this.#yank(cursor - this.#yanked)
-      case 'transpose-chars':
-        return line.transposeCharacters()
-      case 'transpose-words':
-        return line.transposeWords()
-      case 'upcase-word':
-        return line.changeCase('upper')
-      case 'downcase-word':
-        return line.changeCase('lower')
-      case 'capitalize-word':
-        return line.changeCase('capital')
-      case 'undo':
-        return void line.undo()
-      case 'revert-line':
-        while (line.undo());
-        return
-      case 'previous-history':
-        return this.#recall(this.#place - 1)
-      case 'next-history':
-        return this.#recall(this.#place + 1)
-      case 'beginning-of-history':
-        return this.#recall(0)
-      case 'end-of-history':
-        return this.#recall(this.#history.length)
-      default:
-    }
-  }
-
-  #recall(place: number): void {
-    if (place < 0 || place > this.#history.length || place === this.#place) return
-    this.#place = place
-    this.#line.moveTo(Infinity)
-  }
-
-  /** Kills (cuts) the text between the cursor and `to`. Consecutive kills join into one kill ring entry. */
-  #kill(to: number): void {
-    const line = this.#line
-    const backward = to < line.cursor
-    const continues = kills.includes(this.#previous) && this.#killed
-    const text = line.replace(Math.min(to, line.cursor), Math.max(to, line.cursor), '')
-    this.#killed = text !== ''
-    if (text === '') return
-    const before = continues ? this.#killRing.shift()! : ''
-    this.#killRing.unshift(backward ? text + before : before + text)
-    this.#killRing.length = Math.min(this.#killRing.length, killRingMax)
-  }
-
-  #yank(from: number): void {
-    const text = this.#killRing[0] ?? ''
-    this.#line.replace(from, this.#line.cursor, text)
-    this.#yanked = [...text].length
-  }
-
-  /**
-   * Inserts the previous command's last word. Each repeat goes one command further back, and `count` selects another
-   * word.
-   */
-  #yankLastArgument(count: number | undefined): void {
-    const repeated = this.#previous === 'yank-last-arg'
-    if (repeated && this.#lastArgument.inserted) this.#line.undo()
-    const back = repeated ? this.#lastArgument.back + 1 : 1
-    const word = repeated ? this.#lastArgument.word : (count ?? -1)
-    const text = historyWords(this.#history[this.#place - back] ?? '').at(word) ?? ''
-    this.#line.insert(text, true)
-    this.#lastArgument = { back, word, inserted: text !== '' }
+    const appends = remove === 0 && line.cursor === line.length
+    if (remove === 0) line.insert(insert, true)
+    else line.replace(Math.max(0, line.cursor - remove), line.cursor, insert)
+    return appends ? this.#writer.append(insert, this.#mark()) : this.#redraw()
   }
 
   /** Incremental history search. Returns the key that ended the search, or '' if that key needs no further handling. */
   async #search(firstStep: 1 | -1): Promise<string | undefined> {
-    const start = { place: this.#place, cursor: this.#line.cursor }
+    const start = { place: this.#state.place, cursor: this.#line.cursor }
     let step = firstStep
     let wanted = ''
     let failed = false
     for (;;) {
       const label = `(${failed ? 'failed ' : ''}${step < 0 ? 'reverse-' : ''}i-search)\`${visible(wanted)}': `
-      await this.#redraw(label)
+      await this.#redraw(label, false)
       const key = await this.#keys.key(true)
       const command = key === undefined ? undefined : commandOf(key)
       if (command === 'reverse-search-history' || command === 'forward-search-history') {
@@ -332,78 +234,73 @@ export class LineEditor {
         const skip = wanted !== '' && next === step
         step = next
         wanted ||= this.#lastSearch
-        failed = !this.#find(wanted, step, skip)
+        failed = !this.#state.find(wanted, step, skip)
       } else if (command === 'bracketed-paste-begin') {
         wanted += (await this.#keys.pastedText()) ?? ''
-        failed = !this.#find(wanted, step, false)
+        failed = !this.#state.find(wanted, step, false)
       } else if (command === 'backward-delete-char' || command === 'self-insert') {
         wanted = command === 'self-insert' ? wanted + key : [...wanted].slice(0, -1).join('')
-        failed = !this.#find(wanted, step, false)
+        failed = !this.#state.find(wanted, step, false)
       } else {
         if (command === 'abort') {
-          this.#place = start.place
+          this.#state.place = start.place
           this.#line.moveTo(start.cursor)
         } else if (wanted !== '') this.#lastSearch = wanted
-        await this.#redraw()
+        await this.#redraw(this.#prompt, false)
+        this.#isPublished = false
         return command === 'abort' || key === '\x1b' || key === '\n' ? '' : key
       }
     }
   }
 
-  /** Moves to the nearest history match in the direction of `step`. With `skip`, a match at the cursor is ignored. */
-  #find(wanted: string, step: 1 | -1, skip: boolean): boolean {
-    if (wanted === '') return true
-    const current = this.#line.text()
-    const from = this.#line.text(0, this.#line.cursor).length + (skip ? step : 0)
-    for (let place = this.#place; place >= 0 && place <= this.#history.length; place += step) {
-      const text = this.#lines.get(place)?.text() ?? this.#history[place] ?? ''
-      const here = place === this.#place
-      if (here ? from < 0 : text === current) continue
-      const at = step < 0 ? text.lastIndexOf(wanted, here ? from : Infinity) : text.indexOf(wanted, here ? from : 0)
-      if (at < 0) continue
-      this.#place = place
-      this.#line.moveTo([...text.slice(0, at)].length)
-      return true
-    }
-    return false
-  }
-
-  async #complete(options: LineOptions): Promise<void> {
+  async #completeAsBash(options: LineOptions): Promise<void> {
     const line = this.#line
     const { insert = '', choices = [] } = (await options.complete?.(line.text(0, line.cursor))) ?? {}
     if (insert !== '') line.insert(insert)
-    else if (choices.length > 1) {
-      await this.#writeAfterLine(`\n${this.#display.list(choices)}`)
-      this.#display.reset()
-    } else return
+    else if (choices.length > 1) await this.#writer.list(this.#prompt, line, choices)
+    else return
     await this.#redraw()
   }
 
   /** Finishes editing: writes `text` at the end of the line and returns `outcome`. */
   async #leave(text: string, outcome: Outcome): Promise<Outcome> {
-    await this.#writeAfterLine(text + this.#leaveMode)
+    const mark = this.#isMarked ? this.#bareMark() : undefined
+    await this.#writer.writeAfterLine(this.#prompt, this.#line, text + this.#leaveMode, mark)
     return outcome
   }
 
-  #writeAfterLine(text: string): Promise<void> {
+  #redraw(prompt = this.#prompt, suggests = true): Promise<void> {
+    return this.#writer.redraw(prompt, this.#line, this.#mark(suggests))
+  }
+
+  /** Tells the window of a change that had no echo, and then of the choices that follow a word such as `--image=`. */
+  async #publish(): Promise<void> {
+    const send = (): void => {
+      const mark = this.#mark()
+      if (mark) this.#terminal.mark(mark)
+    }
+    if (!this.#isPublished) send()
+    if (this.#keys.hasTypedAhead || !this.#list?.isStale) return
+    await this.#list.renew(this.#line)
+    send()
+  }
+
+  /** Makes the mark that travels with a key's echo. Of several keys that arrived together, only the last gets one. */
+  #mark(suggests = true): EditedLine | undefined {
+    this.#isPublished = this.#isMarked && !this.#keys.hasTypedAhead
+    if (!this.#isPublished) return undefined
+    const mark = this.#bareMark()
+    const list = this.#list?.follow(this.#line)
+    const isRecalled = mark.text === this.#history[this.#state.place]
+    const hasRoom = mark.cursor === mark.text.length && !list && !this.#list?.isStale
+    this.#suggestion =
+      suggests && hasRoom && !isRecalled && !this.#isContinued ? suggestionFor(mark.text, this.#history) : ''
+    if (list) return { ...mark, list }
+    return this.#suggestion ? { ...mark, suggestion: this.#suggestion.slice(0, suggestionShownMax) } : mark
+  }
+
+  #bareMark(): EditedLine {
     const line = this.#line
-    const redrawn = line.cursor < line.length ? this.#display.redraw(this.#prompt + visible(line.text()), '') : ''
-    return this.#write(redrawn + text)
+    return { type: 'line', text: line.text(), cursor: line.text(0, line.cursor).length }
   }
-
-  #redraw(prompt = this.#prompt): Promise<void> {
-    const line = this.#line
-    return this.#write(
-      this.#display.redraw(prompt + visible(line.text(0, line.cursor)), visible(line.text(line.cursor))),
-    )
-  }
-
-  #write(text: string): Promise<void> {
-    return this.#context.write(2, text)
-  }
-}
-
-/** Renders control characters, which Ctrl-V or a paste can insert, in caret notation (`^X`). */
-function visible(text: string): string {
-  return text.replace(/[^\n -\uffff]/g, (control) => `^${String.fromCharCode(control.charCodeAt(0) + 64)}`)
 }
