@@ -23,6 +23,7 @@ const columns: readonly DataColumn<RouteRow>[] = [
       :columns="columns"
       :rows="view.routes"
       :row-key="(row) => row.name"
+      :object-of="(row) => nodeReference(row.target)"
       @choose="(row) => navigation.selectObject(nodeReference(row.target))"
     />
   </Panel>

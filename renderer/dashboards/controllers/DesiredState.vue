@@ -45,6 +45,7 @@ const columns = computed<DataColumn<ApiObject>[]>(() => [
       :columns="columns"
       :rows="items"
       :row-key="identityOf"
+      :object-of="referenceTo"
       @choose="(row) => navigation.selectObject(referenceTo(row))"
     />
   </Panel>

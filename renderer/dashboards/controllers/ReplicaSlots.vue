@@ -6,6 +6,7 @@ import { countText } from '../../../main/text/number.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import MeterBar from '../picture/MeterBar.vue'
 import './slots.css'
+import { vDraws } from '../../shared/design/v-draws.ts'
 
 /** What one reconcile compared: desired replicas as slots, above the actual ones. Large counts become bars. */
 const props = defineProps<{ comparison: Comparison; namespace: string; slotsMax: number }>()
@@ -33,6 +34,7 @@ const open = (name: string): void =>
       <button
         v-for="pod in comparison.pods"
         :key="pod"
+        v-draws="{ group: '', kind: 'Pod', namespace, name: pod }"
         class="slot filled"
         :aria-label="`Pod ${pod}`"
         :title="pod"

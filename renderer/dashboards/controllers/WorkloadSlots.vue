@@ -4,6 +4,7 @@ import { workloadColour, workloadOfPod } from '../../shared/design/workload-colo
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import MeterBar from '../picture/MeterBar.vue'
 import type { Workload } from './workloads.ts'
+import { vDraws } from '../../shared/design/v-draws.ts'
 
 /** A slot for each desired pod: full if its pod is ready, half full if not, and dashed without a pod. */
 const props = defineProps<{
@@ -42,6 +43,7 @@ const open = (name: string): void =>
     <button
       v-for="{ name, isDone } in workload.pods"
       :key="name"
+      v-draws="{ group: '', kind: 'Pod', namespace, name }"
       class="slot"
       :class="{ done: isDone, created: created?.includes(name) }"
       :aria-label="`Pod ${name}`"

@@ -8,6 +8,7 @@ import { useNavigation } from '../../shared/stores/navigation.ts'
 import ShortName from '../picture/ShortName.vue'
 import { doneText, type Workload } from './workloads.ts'
 import WorkloadSlots from './WorkloadSlots.vue'
+import { vDraws } from '../../shared/design/v-draws.ts'
 
 /** Desired against actual, with a row for each workload. */
 const props = defineProps<{ workloads: readonly Workload[]; rows: number; slotsMax: number; isBrief?: boolean }>()
@@ -33,6 +34,7 @@ function markOf({ gap, failure }: Workload): 'failed' | 'pending' | 'running' {
     <div
       v-for="workload in shown"
       :key="identityOf(workload.object)"
+      v-draws="workload.object"
       class="tile row workload"
       :class="{ muted: workload.isSystem && !workload.gap, own: !workload.isSystem, broken: workload.failure }"
       role="group"

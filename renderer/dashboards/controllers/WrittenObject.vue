@@ -5,6 +5,7 @@ import { useNavigation } from '../../shared/stores/navigation.ts'
 import { objectOf } from '../../shared/stores/story.ts'
 import WorkedPod from '../picture/WorkedPod.vue'
 import ShortName from '../picture/ShortName.vue'
+import { vDraws } from '../../shared/design/v-draws.ts'
 
 /** An object that a reconcile wrote. */
 const props = defineProps<{
@@ -28,6 +29,7 @@ const reference = computed(() => ({ ...objectOf(props.object), group: props.grou
   />
   <button
     v-else
+    v-draws="reference"
     class="tile lit written"
     :title="`${reference.kind} ${reference.name}`"
     @click="navigation.selectObject(reference)"

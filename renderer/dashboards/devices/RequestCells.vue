@@ -8,6 +8,7 @@ import PodChip from '../picture/PodChip.vue'
 import ShortName from '../picture/ShortName.vue'
 import type { DeviceRequest } from './allocation.ts'
 import DeviceChips from './DeviceChips.vue'
+import { vDraws } from '../../shared/design/v-draws.ts'
 
 /** One row of a lane: the pods, their claim or limit, and its devices. */
 defineProps<{ request: DeviceRequest; markOf: (pod: string) => HealthMark | undefined }>()
@@ -24,6 +25,7 @@ const podsMax = 3
     </div>
     <button
       v-if="request.claim"
+      v-draws="request.claim"
       class="tile"
       :class="{ own: request.devices.length > 0 }"
       :data-anchor="`request ${request.key}`"

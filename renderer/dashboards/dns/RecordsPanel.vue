@@ -27,6 +27,7 @@ const columns: readonly DataColumn<DnsServiceRecord>[] = [
       :columns="columns"
       :rows="server?.services ?? []"
       :row-key="fullName"
+      :object-of="({ namespace, name }) => ({ group: '', kind: 'Service', namespace, name })"
       @choose="({ namespace, name }) => navigation.selectObject({ group: '', kind: 'Service', namespace, name })"
     >
       <template #empty><EmptyState title="No records">CoreDNS has read no Services.</EmptyState></template>

@@ -8,6 +8,7 @@ import { useRows } from '../node/use-rows.ts'
 import DependencyFault from '../picture/DependencyFault.vue'
 import ShortName from '../picture/ShortName.vue'
 import { isSystemRecord } from './dns-story.ts'
+import { vDraws } from '../../shared/design/v-draws.ts'
 
 /** The Services that CoreDNS knows, boxed by namespace. `marked` gave the answer, unless it was `missed`. */
 const props = defineProps<{
@@ -56,6 +57,7 @@ const hidden = computed(
         <button
           v-for="service in services"
           :key="service.name"
+          v-draws="coreReference('Service', keyOf(service))"
           class="tile"
           :class="{ lit: lit && keyOf(service) === marked, missing: lit && missed && keyOf(service) === marked }"
           :data-anchor="keyOf(service)"

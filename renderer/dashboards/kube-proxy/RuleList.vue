@@ -9,6 +9,7 @@ import { firstWith } from '../node/use-choice.ts'
 import { useRows } from '../node/use-rows.ts'
 import ShortName from '../picture/ShortName.vue'
 import { addressOf, keyOfRule } from './proxy-story.ts'
+import { vDraws } from '../../shared/design/v-draws.ts'
 
 /** The rules that match Service addresses. `missing` stands where there is none, which may be a fault. */
 const props = defineProps<{
@@ -60,6 +61,7 @@ function choose(rule: ServiceRule): void {
     <button
       v-for="rule in shown"
       :key="keyOfRule(rule)"
+      v-draws="coreReference('Service', rule.name)"
       class="tile"
       :class="{ lit: lit && rule === chosen, muted: isSystemService(rule.name) }"
       :data-anchor="rule === chosen ? 'rule' : undefined"

@@ -71,6 +71,7 @@ const probeColumns: readonly DataColumn<ProbeView>[] = [
         label="Pod workers"
         :columns="columns"
         :rows="rows"
+        :object-of="({ pod }) => ({ group: '', kind: 'Pod', namespace: pod.namespace, name: pod.name })"
         :row-key="({ pod }) => pod.uid"
         @choose="
           ({ pod }) => navigation.selectObject({ group: '', kind: 'Pod', namespace: pod.namespace, name: pod.name })

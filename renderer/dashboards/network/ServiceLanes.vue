@@ -14,6 +14,7 @@ import PodChip from '../picture/PodChip.vue'
 import type { Wire } from '../picture/wire.ts'
 import { tracePath, type EndpointRow, type ServiceRow } from './services.ts'
 import { isOffered } from '../../shared/bridge/availability.ts'
+import { vDraws } from '../../shared/design/v-draws.ts'
 
 /** Each Service, from its name to its endpoints. The user's own come first. */
 const props = defineProps<{ rows: readonly ServiceRow[]; chosen: string | undefined }>()
@@ -57,6 +58,7 @@ function wiresOf(row: ServiceRow): Wire[] {
     >
     <template #default="{ lane }">
       <button
+        v-draws="lane.service"
         class="tile"
         :class="isOwn(lane) ? 'own' : 'muted'"
         :data-anchor="`name ${keyOf(lane)}`"

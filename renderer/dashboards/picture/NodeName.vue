@@ -3,6 +3,7 @@ import { Server } from '@lucide/vue'
 import { nodeReference } from '../../../main/explain/objects/object.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import ShortName from './ShortName.vue'
+import { vDraws } from '../../shared/design/v-draws.ts'
 
 /** A node, which a click opens in the inspector. */
 defineProps<{ name: string }>()
@@ -10,7 +11,12 @@ const navigation = useNavigation()
 </script>
 
 <template>
-  <button class="node-name" :title="`Node ${name}`" @click="navigation.selectObject(nodeReference(name))">
+  <button
+    v-draws="nodeReference(name)"
+    class="node-name"
+    :title="`Node ${name}`"
+    @click="navigation.selectObject(nodeReference(name))"
+  >
     <Server :size="14" /><ShortName :name="name" />
   </button>
 </template>

@@ -6,6 +6,7 @@ import StateMark from '../../shared/design/StateMark.vue'
 import { workloadColour, workloadOfPod } from '../../shared/design/workload-colour.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import ShortName from './ShortName.vue'
+import { vDraws } from '../../shared/design/v-draws.ts'
 
 /** A pod, in its workload's colour. A click opens it in the inspector, unless the picture handles `choose`. */
 const props = defineProps<{
@@ -28,6 +29,7 @@ const colour = computed(() => {
 
 <template>
   <button
+    v-draws="reference"
     class="pod-chip"
     :class="{ lit }"
     :style="{ '--colour': colour }"

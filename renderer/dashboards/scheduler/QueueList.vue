@@ -1,6 +1,8 @@
 <script setup lang="ts">
+import type { ObjectReference } from '../../../main/explain/objects/object.ts'
 import type { QueuedPodView } from '../../../preload/contract/topics/scheduler.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
+import { vDraws } from '../../shared/design/v-draws.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 
 /** One scheduling queue: its length and its first pods. */
@@ -8,10 +10,11 @@ defineProps<{ title: string; hint: string; pods: readonly QueuedPodView[]; count
 const navigation = useNavigation()
 const shownMax = 4
 
-function open(pod: string): void {
+function referenceOf(pod: string): ObjectReference {
   const [namespace = '', name = ''] = pod.split('/')
-  navigation.selectObject({ group: '', kind: 'Pod', namespace, name })
+  return { group: '', kind: 'Pod', namespace, name }
 }
+const open = (pod: string): void => navigation.selectObject(referenceOf(pod))
 </script>
 
 <template>
@@ -20,7 +23,7 @@ function open(pod: string): void {
       <span class="label">{{ title }}</span><span class="fact count">{{ count }}</span>
     </header>
     <ul>
-      <li v-for="entry in pods.slice(0, shownMax)" :key="entry.pod">
+      <li v-for="entry in pods.slice(0, shownMax)" :key="entry.pod" v-draws="referenceOf(entry.pod)">
         <button class="fact clip" :title="entry.message || entry.pod" @click="open(entry.pod)">{{ entry.pod }}</button>
       </li>
       <li v-if="count > shownMax">

@@ -12,6 +12,7 @@ import PodChip from '../picture/PodChip.vue'
 import ShortName from '../picture/ShortName.vue'
 import type { Wire } from '../picture/wire.ts'
 import { volumeLocation, type ClaimRow, type ClaimUser } from './claims.ts'
+import { vDraws } from '../../shared/design/v-draws.ts'
 
 /** Each claim, between the pods that mount it and the volume that holds its data. */
 const props = defineProps<{ rows: readonly ClaimRow[]; chosen: string | undefined }>()
@@ -73,6 +74,7 @@ function wiresOf(row: ClaimRow): Wire[] {
         >
       </div>
       <button
+        v-draws="lane.claim"
         class="tile"
         :class="lane.mark === 'failed' ? 'broken' : 'own'"
         :data-anchor="`claim ${keyOf(lane)}`"
@@ -87,6 +89,7 @@ function wiresOf(row: ClaimRow): Wire[] {
       </button>
       <button
         v-if="lane.volume"
+        v-draws="lane.volume"
         class="tile"
         :data-anchor="`volume ${keyOf(lane)}`"
         :title="[lane.volume.metadata.name, lane.provisioner, volumeLocation(lane.volume)].filter(Boolean).join('\n')"

@@ -125,6 +125,7 @@ const charts: readonly Chart[] = [
         :columns="volumeColumns"
         :rows="shownVolumes"
         :row-key="identityOf"
+        :object-of="referenceTo"
         @choose="(volume) => navigation.selectObject(referenceTo(volume))"
       >
         <template #empty

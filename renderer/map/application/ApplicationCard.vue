@@ -26,6 +26,8 @@ import { marksWidthOf, type Hub } from './hubs.ts'
 import { serviceIndent } from './layout/shape.ts'
 import PodMarks from './PodMarks.vue'
 import { closeUpPlace } from './route.ts'
+import { vDraws } from '../../shared/design/v-draws.ts'
+import { draws } from './card-of.ts'
 
 /** A workload, an entry, or a Service or resource without pods. A low card leaves out what does not fit whole. */
 const props = defineProps<{ card: Card; rect: Rect; isLit: boolean; hubs: readonly Hub[] }>()
@@ -88,6 +90,7 @@ function choose(): void {
     :data-card="card.id"
   >
     <button
+      v-draws="(reference) => draws(card, reference)"
       class="body"
       data-map-item
       tabindex="-1"

@@ -8,6 +8,8 @@ import { placeholderCount, podsText } from './card-words.ts'
 import './card.css'
 import PodMarks from './PodMarks.vue'
 import { applicationPlace } from './route.ts'
+import { vDraws } from '../../shared/design/v-draws.ts'
+import { draws } from './card-of.ts'
 
 /** The healthy cards of a namespace, as one. */
 const props = defineProps<{ members: readonly Card[]; rect: Rect; isLit: boolean }>()
@@ -27,6 +29,7 @@ const others = computed(() => (workloads.value > 0 ? props.members.length - work
 <template>
   <div class="application-card" :class="{ lit: isLit }" :style="place(rect)">
     <button
+      v-draws="(reference) => members.some((card) => draws(card, reference))"
       class="body"
       data-map-item
       tabindex="-1"

@@ -22,6 +22,7 @@ import NodeTags from './NodeTags.vue'
 import type { PodCell } from './pod-layout.ts'
 import type { RevisionOf } from './revisions.ts'
 import { goCloser } from './use-node-health.ts'
+import { vDraws } from '../../shared/design/v-draws.ts'
 
 const MapOpenPod = defineAsyncComponent(() => import('./MapOpenPod.vue'))
 const NodeFooter = defineAsyncComponent(() => import('./NodeFooter.vue'))
@@ -58,8 +59,8 @@ const fault = computed(() => faults.active.find(({ machine }) => machine === pro
 const isFailing = computed(() => off.value || (props.node !== undefined && fault.value !== undefined))
 const folded = computed(() => {
   const shown = new Set(props.cells.flatMap(({ pods }) => pods))
-  const marks = props.pods.filter((pod) => !shown.has(pod)).map((pod) => cluster.health(pod).mark)
-  return { count: marks.length, isPending: marks.includes('pending') }
+  const pods = props.pods.filter((pod) => !shown.has(pod))
+  return { pods, count: pods.length, isPending: pods.some((pod) => cluster.health(pod).mark === 'pending') }
 })
 const countdown = computed(() =>
   props.node && !props.quiet ? countdowns.of(`Node//${props.node.metadata.name}`)[0] : undefined,
@@ -73,6 +74,7 @@ const isLit = ({ pods }: PodCell): boolean => pods.some((pod) => props.highlight
 
 <template>
   <div
+    v-draws="node"
     class="machine"
     :class="{
       off,
@@ -94,6 +96,7 @@ const isLit = ({ pods }: PodCell): boolean => pods.some((pod) => props.highlight
       </span>
       <button
         v-else-if="folded.count > 0 && box.rect.width >= (versions.differ ? 340 : 230)"
+        v-draws="folded.pods"
         class="folded second"
         data-map-item
         tabindex="-1"

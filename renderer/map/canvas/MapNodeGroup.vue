@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
-import type { ApiObject } from '../../../main/explain/objects/object.ts'
+import { nodeReference, type ApiObject } from '../../../main/explain/objects/object.ts'
 import { isSystem } from '../../../main/explain/objects/workloads.ts'
 import StateMark from '../../shared/design/StateMark.vue'
 import { counted, countText } from '../../../main/text/number.ts'
@@ -12,6 +12,7 @@ import type { Load } from './load.ts'
 import type { MachineBox } from './node-layout.ts'
 import { characterWidth, cutName } from './pod-layout.ts'
 import './tile.css'
+import { vDraws } from '../../shared/design/v-draws.ts'
 
 /** Nodes that are too many to draw, with their count and what is wrong among them. It moves close to them. */
 const props = defineProps<{
@@ -45,6 +46,7 @@ const isLit = computed(() => props.highlighted && pods.value.some((pod) => props
 
 <template>
   <button
+    v-draws="[...members.map(nodeReference), ...pods]"
     class="map-tile group"
     :class="[trouble?.mark, { chosen: isLit, serving: loads.length, failing: loads.some(({ failed }) => failed) }]"
     :style="place(box.rect)"

@@ -17,6 +17,7 @@ import { cutName } from './pod-layout.ts'
 import { goCloser, useNodeHealth } from './use-node-health.ts'
 import './tile.css'
 import VersionTag from './VersionTag.vue'
+import { vDraws } from '../../shared/design/v-draws.ts'
 
 /** One node among many: its name, and a stripe for each of the user's pods. */
 const props = defineProps<{
@@ -65,6 +66,7 @@ const isChosen = computed(
 
 <template>
   <button
+    v-draws="[nodeReference(name), ...pods]"
     class="map-tile"
     :class="[health.worst, { chosen: isChosen, serving: load, failing: load?.failed }]"
     :style="place(box.rect)"

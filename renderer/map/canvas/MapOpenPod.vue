@@ -13,6 +13,7 @@ import { useNavigation } from '../../shared/stores/navigation.ts'
 import { place, type Rect } from './geometry.ts'
 import MapCountdown from './MapCountdown.vue'
 import { podColour } from './pod-colour.ts'
+import { vDraws } from '../../shared/design/v-draws.ts'
 
 /** A pod close up. Choosing a container opens it in the inspector. */
 const props = defineProps<{ pod: ApiObject; rect: Rect; /** Its machine is off. */ stale: boolean }>()
@@ -33,6 +34,7 @@ function open(name: string): void {
 
 <template>
   <PodBox
+    v-draws="pod"
     class="open-pod"
     :class="{ stale }"
     :style="{ ...place(rect), '--edge': stale || health.mark === 'failed' ? 'var(--danger)' : podColour(props.pod) }"

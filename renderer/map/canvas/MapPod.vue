@@ -21,6 +21,7 @@ import { podColour } from './pod-colour.ts'
 import { characterWidth, cutName } from './pod-layout.ts'
 import type { PodRevision } from './revisions.ts'
 import './pod.css'
+import { vDraws } from '../../shared/design/v-draws.ts'
 
 interface CountdownFit {
   readonly place: 'beside' | 'corner' | 'alone'
@@ -115,6 +116,7 @@ const label = computed(
 
 <template>
   <button
+    v-draws="pod"
     class="pod map-cell"
     :class="[
       revision?.age,

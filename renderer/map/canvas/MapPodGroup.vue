@@ -13,6 +13,7 @@ import { podColour } from './pod-colour.ts'
 import { cutName, type PodCell } from './pod-layout.ts'
 import { troubleOf } from './use-node-health.ts'
 import './pod.css'
+import { vDraws } from '../../shared/design/v-draws.ts'
 
 /** Pods that are too many to draw, with their count. It opens their list. */
 const props = defineProps<{ cell: PodCell; node: string; stale: boolean; isOnly: boolean }>()
@@ -37,6 +38,7 @@ const title = computed(() => {
 
 <template>
   <div
+    v-draws="cell.pods"
     class="group map-cell"
     :class="[`is-${mark}`, { system: isRest || isSystem(first), stale }]"
     :style="{ ...place(cell.rect), '--workload': podColour(first) }"

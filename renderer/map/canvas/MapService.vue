@@ -14,6 +14,7 @@ import { useNavigation } from '../../shared/stores/navigation.ts'
 import { loadText } from './load.ts'
 import { behindText } from './past-counts.ts'
 import type { MapService } from './use-map-services.ts'
+import { vDraws } from '../../shared/design/v-draws.ts'
 
 /** A Service under the nodes, with the state of its endpoints and of its traffic. */
 const props = defineProps<{ service: MapService; load: TrafficCounts | undefined; width: number }>()
@@ -72,7 +73,11 @@ const facts = computed(() =>
 </script>
 
 <template>
-  <div class="service" :class="{ chip: isChip, refuses, failing: isFailing, chosen: navigation.isSelected(reference) }">
+  <div
+    v-draws="reference"
+    class="service"
+    :class="{ chip: isChip, refuses, failing: isFailing, chosen: navigation.isSelected(reference) }"
+  >
     <button
       class="open"
       data-map-item

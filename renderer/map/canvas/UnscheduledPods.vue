@@ -7,6 +7,7 @@ import MoreItems from '../../shared/design/MoreItems.vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import { counted } from '../../../main/text/number.ts'
 import { podColour } from './pod-colour.ts'
+import { vDraws } from '../../shared/design/v-draws.ts'
 
 /** Unscheduled pods, drawn outside the machines. */
 defineProps<{ pods: readonly ApiObject[] }>()
@@ -21,6 +22,7 @@ const shownMax = 4
     <button
       v-for="pod in pods.slice(0, shownMax)"
       :key="pod.metadata.uid"
+      v-draws="pod"
       :aria-label="`Pod ${pod.metadata.namespace}/${pod.metadata.name}: ${cluster.health(pod).sentence}`"
       :style="{ background: `color-mix(in srgb, ${podColour(pod)} 25%, transparent)` }"
       :title="`${pod.metadata.name}: ${cluster.health(pod).sentence}`"

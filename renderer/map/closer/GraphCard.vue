@@ -35,6 +35,7 @@ import { podRowsMax } from './layout.ts'
 import type { Load } from './load.ts'
 import type { GraphNode } from './model.ts'
 import { summaryOf } from './summary.ts'
+import { vDraws } from '../../shared/design/v-draws.ts'
 
 const props = defineProps<{
   node: GraphNode
@@ -115,6 +116,7 @@ const mark = computed(() => object.value && healthOf(object.value).mark)
       <button
         v-for="pod in pods"
         :key="pod.metadata.name"
+        v-draws="pod"
         class="pod"
         data-map-item
         :aria-current="navigation.isSelected(referenceTo(pod))"
@@ -146,6 +148,7 @@ const mark = computed(() => object.value && healthOf(object.value).mark)
     </div>
     <button
       v-else
+      v-draws="node.reference"
       class="object"
       data-map-item
       :aria-current="navigation.isSelected(node.reference)"

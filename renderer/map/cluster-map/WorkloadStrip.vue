@@ -19,6 +19,7 @@ import { isSystem, selects, summaryOf } from '../../../main/explain/objects/work
 import { behindText, readyInPast, type PastPods } from '../canvas/past-counts.ts'
 import { podColour } from '../canvas/pod-colour.ts'
 import { isOffered } from '../../shared/bridge/availability.ts'
+import { vDraws } from '../../shared/design/v-draws.ts'
 
 /** The user's workloads, and the Services that the map has no room to draw. Hovering over one highlights its pods. */
 const props = defineProps<{ drawn: ReadonlySet<ApiObject> | undefined; pastPods: PastPods | undefined }>()
@@ -76,6 +77,7 @@ function swatchOf(item: ApiObject): string | undefined {
     <button
       v-for="item in split.shown"
       :key="item.metadata.uid"
+      v-draws="item"
       class="button"
       :style="{ boxShadow: swatchOf(item) }"
       :title="`${item.metadata.namespace}/${item.metadata.name}: ${cluster.health(item).sentence}`"

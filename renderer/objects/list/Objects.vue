@@ -209,6 +209,7 @@ provideCommands({ 'table.search': { run: () => searchBox.value?.focus() } })
           :columns="columns"
           :rows="rows"
           :row-key="rowIdentity"
+          :object-of="referenceOf"
           :chosen="chosen"
           @update:checked="checked = $event!"
           @choose="(row) => navigation.selectObject(referenceOf(row))"

@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import type { ObjectReference } from '../../../main/explain/objects/object.ts'
 import FittedName from '../design/FittedName.vue'
 import { useNavigation } from '../stores/navigation.ts'
+import { vDraws } from '../design/v-draws.ts'
 
 /** A link that opens an object in the inspector. */
 const props = defineProps<{
@@ -21,6 +22,7 @@ const isFitted = computed(
 
 <template>
   <button
+    v-draws="reference"
     class="link fact clip"
     :title="`${reference.kind} ${reference.namespace ? `${reference.namespace}/` : ''}${reference.name}`"
     @click="navigation.selectObject(reference)"

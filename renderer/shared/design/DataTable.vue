@@ -5,6 +5,7 @@ import { columnWidths, gapsOf, gridTemplate, sorted, type DataColumn, type Sorti
 import FittedName from './FittedName.vue'
 import StateMark from './StateMark.vue'
 import { pressesKeyOf } from './keys.ts'
+import { vDraws, type Drawn } from './v-draws.ts'
 
 /** A virtualised table with arrow-key navigation. Keeps its order and scroll position when the data changes. */
 const props = defineProps<{
@@ -13,6 +14,8 @@ const props = defineProps<{
   rows: readonly T[]
   rowKey: (row: T) => string
   chosen?: string | undefined
+  /** The object that a row stands for, which the terminal can light. */
+  objectOf?: (row: T) => Drawn
 }>()
 const emit = defineEmits<{ choose: [row: T]; menu: [row: T, event: MouseEvent] }>()
 /** Keys of the checked rows. Rows have checkboxes only if this is given. */
@@ -197,6 +200,7 @@ watch(() => props.columns.length, measure)
           v-for="entry in shown"
           :id="`row-${label}-${entry.index}`"
           :key="entry.key"
+          v-draws="objectOf?.(entry.row)"
           class="row"
           :class="{ chosen: entry.key === chosen, cursor: entry.index === cursor }"
           role="row"

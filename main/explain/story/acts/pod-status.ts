@@ -1,6 +1,7 @@
 /** The words for what a pod's status reports. Each gives the meaning first, and then Kubernetes' term. */
 import { sizeText } from '../../../api/client/loop/wording.ts'
 import { code } from '../../../text/marked-text.ts'
+import { waitingMeanings } from '../../objects/waiting-meanings.ts'
 import type { ActOf } from './event.ts'
 import { messageSentence, named, oneOr, reasoned, who, whom, type Group, type Words } from './phrases.ts'
 import { writeSentence } from './write-sentences.ts'
@@ -11,18 +12,6 @@ const results = {
   Ready: ['starts', 'start'],
   'not ready': ['stops being ready', 'stop being ready'],
 } as const
-
-/** Each completes "The kubelet …", before the container. */
-const waitingMeanings: Readonly<Record<string, string>> = {
-  ErrImagePull: 'cannot pull the image of',
-  ImagePullBackOff: 'waits longer before each new attempt to pull the image of',
-  ErrImageNeverPull: 'is not allowed to pull the missing image of',
-  InvalidImageName: 'finds an invalid image name in',
-  CrashLoopBackOff: 'waits longer before each new restart of',
-  CreateContainerConfigError: 'cannot build the configuration of',
-  CreateContainerError: 'cannot create',
-  RunContainerError: 'cannot start',
-}
 
 function exitText({ reason, exitCode, memoryLimit }: ActOf<'exited'>): string {
   if (reason === 'OOMKilled') {
@@ -55,7 +44,7 @@ export function exitedWords(group: Group<ActOf<'exited'>>): Words {
 
 export function waitingWords(group: Group<ActOf<'waiting'>>): Words {
   const { act, actor } = group.shown
-  const meaning = Object.hasOwn(waitingMeanings, act.reason) ? waitingMeanings[act.reason] : 'cannot yet run'
+  const meaning = waitingMeanings.get(act.reason) ?? 'cannot yet run'
   const isBackOff = act.reason.endsWith('BackOff')
   const container = isOneContainer(group) ? `container ${code(act.container)}` : 'a container'
   const hasMessage = isOneContainer(group) && act.message && !isBackOff && act.reason !== 'ErrImagePull'

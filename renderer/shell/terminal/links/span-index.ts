@@ -59,9 +59,10 @@ export class SpanIndex {
     this.#prune()
     const buffer = this.#buffer
     const lines: MarkedLine[] = []
+    const first = this.#numberAt(Math.min(Math.max(from, 0), buffer.length))
     for (let row = Math.max(from, 0); row <= Math.min(to, buffer.length - 1);) {
       const line = lineAt(buffer, row)
-      const spans = (this.#lines.get(this.#numberAt(line.firstRow)) ?? [])
+      const spans = (this.#lines.get(first + lines.length) ?? [])
         .filter(({ at, text }) => line.text.startsWith(text, at))
         .map(({ at, text, meaning }): Span => [at, text.length, meaning])
       lines.push({ ...line, spans })
