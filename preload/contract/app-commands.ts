@@ -93,6 +93,7 @@ const declared = {
   'terminal.newShell': { title: 'New shell on this computer', needs: 'hostShell' },
   'terminal.split': { title: 'Split the terminal', keys: ['mod+shift+5'], macKeys: ['ctrl+shift+5'] },
   'terminal.find': { title: 'Find in the terminal', keys: ['mod+shift+f'], macKeys: ['mod+f'] },
+  'terminal.links': { title: 'Go through the output’s links', keys: ['mod+shift+ArrowUp'] },
   'terminal.clear': { title: 'Clear the terminal' },
   'terminal.close': { title: 'Close the terminal' },
   'terminal.toggle': { title: 'Show or hide the terminal', keys: ['mod+j', 'mod+`'], macKeys: ['mod+shift+j'] },
@@ -227,7 +228,7 @@ export const menus: Readonly<Record<string, readonly (readonly CommandId[])[]>> 
   ],
   Terminal: [
     ['terminal.new', 'terminal.newShell', 'terminal.split', 'terminal.close'],
-    ['terminal.find', 'terminal.clear', 'terminal.explain'],
+    ['terminal.find', 'terminal.links', 'terminal.clear', 'terminal.explain'],
     ['terminal.toggle', 'terminal.dock', 'terminal.maximise', 'terminal.leave'],
   ],
   Help: [['go.manual', 'help.fields', 'help.keys'], ['help.selfTest', 'help.diagnostics', 'help.log'], ['help.about']],

@@ -25,6 +25,7 @@ import { emptyPromptMachine } from './empty-prompt.ts'
 import { useTerminalKeys } from './keys.ts'
 import { SpanIndex } from './links/span-index.ts'
 import LineHelp from './line/LineHelp.vue'
+import TerminalLinks from './links/TerminalLinks.vue'
 import { MarkedWriter } from './marked-writer.ts'
 import { useNeededHeight } from './needed-height.ts'
 import PinnedLines from './PinnedLines.vue'
@@ -79,6 +80,8 @@ const commandStart = computed(() => blocks.last.value?.line)
 useNeededHeight(terminal, props.session.id, commandStart)
 const isExam = Boolean(useLesson().state?.exam)
 if (!isExam) useCommandLinks(terminal)
+const hasMarks = !isExam && props.session.target.kind === 'node'
+const lastOutput = (): number | undefined => blocks.last.value && blocks.rowsOf(blocks.last.value)?.first
 terminal.onSelectionChange(() => (hasSelection.value = terminal.hasSelection()))
 terminal.buffer.onBufferChange(({ type }) =>
   terminals.fullScreen[type === 'alternate' ? 'add' : 'delete'](props.session.id),
@@ -193,6 +196,7 @@ watch(
     </TerminalMenu>
     <PinnedLines v-if="commandStart && !isExam && !searching" :terminal="terminal" :start="commandStart" />
     <LineHelp :terminal="terminal" :session-id="session.id" />
+    <TerminalLinks v-if="hasMarks" :terminal="terminal" :spans="spans" :active="active" :last-output="lastOutput" />
     <TerminalSearch v-if="searching" ref="searchBox" :search="search" @close="closeSearch" />
   </div>
 </template>

@@ -163,6 +163,9 @@ terminal.split: two terminals side by side, split pane, second pane, divide the 
 terminal.find: search the terminal, find text in the output, search the scrollback, look for a word in the console,
   ctrl f, grep the screen, search command output, find earlier output, locate text, search what was printed,
   highlight matches, find in console
+terminal.links: select a name in the output, open an object from the output, move through the table with the keyboard,
+  follow a link in the terminal, terminal links, hover without a mouse, explain a column of the output, pick a printed row,
+  step through the printed names, links by keyboard, jump into the output, read the output's cards
 terminal.clear: clear the screen, wipe the terminal, cls, clean the console, empty the terminal, erase the output,
   reset the terminal, remove scrollback, blank the console, too much text, tidy the terminal, clear output
 terminal.close: close this shell, kill the terminal, exit the shell, close the terminal tab, end this terminal,
