@@ -49,8 +49,10 @@ const split = computed(() => {
     others: workloads.value.filter((item) => !kept.has(item)),
   }
 })
-const empty = computed(() => all.value.length === 0 && collections.every(({ state }) => state.value === 'live'))
 const userPods = computed(() => cluster.pods.filter((pod) => !isSystem(pod)))
+const empty = computed(
+  () => all.value.length + userPods.value.length === 0 && collections.every(({ state }) => state.value === 'live'),
+)
 
 const inPast = (item: ApiObject): ReturnType<typeof readyInPast> => props.pastPods && readyInPast(item, props.pastPods)
 function countOf(item: ApiObject): string {

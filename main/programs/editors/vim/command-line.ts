@@ -44,10 +44,7 @@ export async function readCommandLine(editor: Editor, prompt: string, text = '')
       else if (key === '\x16') replace(index, index, textOfKeys([await input.next()]))
       else if (key === '\x12') replace(index, index, editor.registers.get(await input.next())?.lines.join('\r'))
       else if (isCharacter(key) && (key >= ' ' || key === '\t')) replace(index, index, key)
-      else if (!key.startsWith('Paste')) {
-        editor.recordLimit({ feature: `The key ${keyName(key)} on the command line` })
-        editor.showMessage(`${keyName(key)} is not simulated here`, true)
-      }
+      else if (!key.startsWith('Paste')) editor.showMessage(`${keyName(key)} is not simulated here`, true)
     }
   } finally {
     editor.commandLine = undefined

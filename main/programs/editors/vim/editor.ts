@@ -100,7 +100,10 @@ export class Editor {
     return Math.max(1, this.screen.rows - 1)
   }
 
-  /** Adds an error to the lab's notes if a limit of the simulation caused it. The last line shows the error itself. */
+  /**
+   * Adds a start-up command's error to the lab's notes if a limit of the simulation caused it. A typed key needs no
+   * note: it is often a slip, and the last line answers it.
+   */
   recordLimit({ feature }: Partial<VimError>): void {
     if (!feature) return
     const name = `vim: ${feature[0]!.toLowerCase()}${feature.slice(1)}`

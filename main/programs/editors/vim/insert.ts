@@ -87,7 +87,6 @@ class InsertMode {
       await this.#key(key)
     } catch (error) {
       if (!(error instanceof VimError)) throw error
-      editor.recordLimit(error)
       editor.showMessage(error.message, true)
       editor.input.abortReplay()
     }

@@ -32,7 +32,6 @@ export async function normalCommand(editor: Editor): Promise<void> {
     await dispatch(await readCommand(editor))
   } catch (error) {
     if (!(error instanceof VimError || error instanceof LimitExceeded)) throw error
-    editor.recordLimit(error)
     if (error.message !== '') editor.showMessage(error.message, true)
     input.abortReplay()
   }

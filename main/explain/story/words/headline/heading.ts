@@ -80,5 +80,8 @@ export function fallbackHeading({ events, command }: StoryOutcome): string {
   const work = events.filter((event) => event.weight === 'main' && !isUsers(event))
   const last = work.findLast(({ actor }) => actor === command?.start?.argv[0]) ?? work.at(-1)
   if (last) return events.findLast(isOf('noted'))?.act.result || titleOf(wordsOfOne(last))
-  return command?.origin === 'command' && !command.changed ? 'Nothing in the cluster changed' : 'Done'
+  if (command?.origin !== 'command' || command.changed) return 'Done'
+  // Nobody expects a read to change anything.
+  if (command.wrote) return 'Nothing in the cluster changed'
+  return command.rootIds.length > 0 ? 'The API server answered' : 'Done'
 }
