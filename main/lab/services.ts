@@ -162,10 +162,14 @@ export function labServices(
       'faults.cloudTrouble': relayCall('faults.cloudTrouble'),
       'terminal.open': ({ target, columns, rows }) => terminals().open(target, columns, rows),
       'terminal.list': () => terminals().list(),
-      'terminal.write': ({ id, data, isCommand }) => {
+      'terminal.write': ({ id, data }) => {
         cards.recordCommands()
-        terminals().write(id, data, isCommand)
+        terminals().write(id, data)
         return null
+      },
+      'terminal.enter': (command) => {
+        cards.recordCommands()
+        return terminals().enter(command)
       },
       'terminal.writeBinary': ({ id, data }) => (terminals().writeBinary(id, data), null),
       'terminal.programs': ({ id }) => terminals().hostPrograms(id),

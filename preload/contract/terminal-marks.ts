@@ -1,3 +1,5 @@
+import type { ShellPlace } from './shell-place.ts'
+
 /**
  * Marks say what a terminal's output means. They travel beside the bytes and never in them, so a pipe or a file loses
  * them, and no printed text can forge one. Only the window turns them into colours and links.
@@ -70,12 +72,20 @@ export interface EditedLine {
   /** The rest of a line from the history, to draw in grey after the cursor. */
   readonly suggestion?: string
   readonly list?: ShownChoices
+  /** Keys go to a search of the history, and not to the line. */
+  readonly isSearching?: true
 }
 
 /** What happens at one point of the output. `shell` tells a shell's moments from those of one that it started. */
 export type Moment =
   /** The last row of a prompt starts here. `isContinued` is true for the later lines of one command. */
-  | { readonly type: 'prompt'; readonly shell: string; readonly machine: string; readonly isContinued: boolean }
+  | {
+      readonly type: 'prompt'
+      readonly shell: string
+      readonly machine: string
+      readonly isContinued: boolean
+      readonly place?: ShellPlace | undefined
+    }
   | EditedLine
   /** The shell runs this line, whose output starts here. */
   | { readonly type: 'run'; readonly shell: string; readonly text: string }

@@ -34,17 +34,44 @@ export type TerminalEvent =
   /** The last event: the program exited. */
   | { readonly type: 'exit'; readonly exitCode: number }
 
+/** A command that the window types for the user, on a node and never on the user's own computer. */
+export interface ButtonCommand {
+  /** It may have several lines only if it `runs`. */
+  readonly text: string
+  /** If not, the user presses Enter. */
+  readonly runs: boolean
+  /** The terminal to try first. Another one must have its directory and exported variables. */
+  readonly activeId: string
+  /** '' is the first control-plane node. The default is the machine that the active terminal is on. */
+  readonly machine?: string
+  /** Fails with `unavailable` unless the active terminal's prompt is empty. */
+  readonly staysInActive?: boolean
+  /** A lesson's command goes on in a shell that another of its commands has opened, as `ssh` does. */
+  readonly lesson?: {
+    /** The code on its page, which the user may have typed instead of clicking. */
+    readonly shown: readonly string[]
+    /** Ctrl-C first stops the lesson's own command, if the active terminal runs one. */
+    readonly interrupts: boolean
+  }
+  /** The size of a new terminal. */
+  readonly columns: number
+  readonly rows: number
+}
+
+export interface EnteredCommand {
+  readonly session: TerminalSession
+  readonly machine: string
+}
+
 export interface TerminalCalls {
   'terminal.open': {
     readonly argument: { readonly target: TerminalTarget; readonly columns: number; readonly rows: number }
     readonly result: TerminalSession
   }
   'terminal.list': { readonly argument: null; readonly result: readonly TerminalSession[] }
-  /** With `isCommand`, it fails with `unavailable` while an editor or a pager has the screen. */
-  'terminal.write': {
-    readonly argument: { readonly id: string; readonly data: string; readonly isCommand?: boolean }
-    readonly result: null
-  }
+  'terminal.write': { readonly argument: { readonly id: string; readonly data: string }; readonly result: null }
+  /** Resolves once a free prompt has the command. It opens a terminal if none has one. */
+  'terminal.enter': { readonly argument: ButtonCommand; readonly result: EnteredCommand }
   /** Each character is one byte, as in the mouse reports of older programs. */
   'terminal.writeBinary': { readonly argument: { readonly id: string; readonly data: string }; readonly result: null }
   /** The programs on this computer that closing the session would end. */

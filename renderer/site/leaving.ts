@@ -4,7 +4,7 @@ import { changesCluster } from '../shared/bridge/bridge.ts'
 import type { LabWorker } from './lab-worker.ts'
 
 const practiceCalls =
-  /^(lesson\.(goTo|predict|writeFile)|exam\.(start|resume|retry)|(cards|quiz)\.start|files\.installChart|workspace\.write|branch\.create)$/
+  /^(lesson\.(goTo|predict|writeFile)|exam\.(start|resume|retry)|(cards|quiz)\.start|files\.installChart|terminal\.enter|workspace\.write|branch\.create)$/
 
 function isWork(frame: WindowFrame): boolean {
   if (frame.type !== 'call') return false

@@ -6,9 +6,10 @@ import type { MachineryView, MessageBatch, MessageFlow, PathEnd } from '../../pr
 import { serveWindow } from '../../preload/contract/serve.ts'
 import type { LabServices } from '../../preload/contract/services.ts'
 import { changedSettings, type Settings } from '../../preload/contract/settings.ts'
-import type { TerminalEvent, TerminalSession } from '../../preload/contract/terminal.ts'
+import type { TerminalEvent, TerminalSession, TerminalTarget } from '../../preload/contract/terminal.ts'
 import type { TimeState } from '../../preload/contract/time.ts'
 import type { FakeCluster } from './fake-cluster.ts'
+import { FakeShell } from './fake-shell.ts'
 import { startOfTime } from './scenarios.ts'
 import { fakeTopics } from './topics.ts'
 import { fakeTraces } from './traces.ts'
@@ -58,6 +59,7 @@ export function fakeLab(
   const settingsListeners = new Set<(settings: Settings) => void>()
   const batchListeners = new Set<(batch: MessageBatch) => void>()
   const sessions: TerminalSession[] = []
+  const shells = new Map<string, FakeShell>()
   const outputs = new Map<string, (event: TerminalEvent) => void>()
   let time: TimeState = {
     now: cluster.now,
@@ -105,7 +107,24 @@ export function fakeLab(
   }
   const topics = fakeTopics(cluster)
   const traces = fakeTraces(cluster)
-  const prompt = '\x1b[1;33mcontrolplane\x1b[0m:\x1b[1;34m~\x1b[0m$ '
+
+  function openTerminal(target: TerminalTarget): TerminalSession {
+    const title =
+      target.kind === 'shell'
+        ? 'shell'
+        : target.kind === 'node'
+          ? target.machine || 'controlplane'
+          : `${target.namespace}/${target.pod}`
+    const session: TerminalSession = { id: `t${shells.size + 1}`, target, title }
+    sessions.push(session)
+    shells.set(session.id, new FakeShell(target.kind === 'node'))
+    return session
+  }
+  function typeKeys(id: string, keys: string): void {
+    requestLog.push(`type ${keys}`)
+    const printed = shells.get(id)?.type(keys)
+    if (printed) outputs.get(id)?.({ type: 'data', ...printed })
+  }
 
   const once =
     <T>(value: T) =>
@@ -179,25 +198,16 @@ export function fakeLab(
       'time.healthAt': () => null,
       'time.machineryAt': unsupported,
       'time.setSpeed': ({ speed }) => changeTime({ speed }),
-      'terminal.open': ({ target }) => {
-        const session: TerminalSession = {
-          id: `t${sessions.length + 1}`,
-          target,
-          title:
-            target.kind === 'shell'
-              ? 'shell'
-              : target.kind === 'node'
-                ? target.machine || 'controlplane'
-                : `${target.namespace}/${target.pod}`,
-        }
-        sessions.push(session)
-        return session
-      },
+      'terminal.open': ({ target }) => openTerminal(target),
       'terminal.list': () => sessions,
-      'terminal.write': ({ id, data }) => {
-        requestLog.push(`type ${data}`)
-        outputs.get(id)?.({ type: 'data', data })
-        return null
+      'terminal.write': ({ id, data }) => (typeKeys(id, data), null),
+      'terminal.enter': ({ text, runs, activeId, staysInActive }) => {
+        const free = sessions.filter(({ id, target }) => target.kind === 'node' && shells.get(id)?.line === '')
+        const active = free.find(({ id }) => id === activeId)
+        if (staysInActive && !active) throw new BridgeError({ code: 'unavailable', message: 'no empty prompt' })
+        const session = active ?? free[0] ?? openTerminal({ kind: 'node', machine: '' })
+        typeKeys(session.id, text.replaceAll('\n', '\r') + (runs ? '\r' : ''))
+        return { session, machine: session.title }
       },
       'terminal.acknowledge': () => null,
       'terminal.resize': () => null,
@@ -485,7 +495,7 @@ export function fakeLab(
       },
       'terminal.output': ({ id }, emit) => {
         outputs.set(id, emit)
-        emit({ type: 'data', data: shellText(prompt) })
+        emit({ type: 'data', data: '', ...shells.get(id)?.output() })
         return () => outputs.delete(id)
       },
       'picture.state': once({ corrections: [] }),
@@ -559,10 +569,6 @@ function parseBody(body: string): unknown {
   } catch {
     return { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'x', resourceVersion: '0' } }
   }
-}
-
-function shellText(prompt: string): string {
-  return `${prompt}kubectl apply -f nginx-deployment.yaml\r\ndeployment.apps/nginx-deployment created\r\n${prompt}kubectl get pods\r\nNAME                                READY   STATUS    RESTARTS   AGE\r\nnginx-deployment-66b6c48dd5-bg6xk   1/1     \x1b[32mRunning\x1b[0m   0          65s\r\nnginx-deployment-66b6c48dd5-lp2df   1/1     \x1b[32mRunning\x1b[0m   0          65s\r\nnginx-deployment-66b6c48dd5-z9q4m   1/1     \x1b[32mRunning\x1b[0m   0          65s\r\n${prompt}`
 }
 
 function syntheticTraffic(cluster: FakeCluster, nodes: readonly string[], step: number): MessageFlow[] {

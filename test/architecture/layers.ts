@@ -34,7 +34,11 @@ const failures = 'preload/contract/object-failure.ts'
 /** Marks the names in a component's reasons. It imports nothing. */
 const markedText = 'main/text/marked-text.ts'
 /** What a terminal's output means. */
-const terminalMarks = ['preload/contract/terminal-marks.ts', 'main/text/marked-output.ts']
+const terminalMarks = [
+  'preload/contract/terminal-marks.ts',
+  'preload/contract/shell-place.ts',
+  'main/text/marked-output.ts',
+]
 const base = ['main/kernel', 'main/api/machinery', 'main/api/generated', topics, failures, markedText, ...terminalMarks]
 const api = [...base, 'main/api/kinds', 'main/api/client', 'main/api/cel', 'main/api/workloads']
 /** The parts of the API that the window may import too. */

@@ -29,6 +29,8 @@ export interface ConsoleOpen {
   readonly takesMarks?: boolean
   /** The directory to start in; the home directory if absent or missing. */
   readonly cwd?: string
+  /** Exported variables that the login takes over from another shell. */
+  readonly variables?: Readonly<Record<string, string>>
   /** Flow control: programs block while this many bytes of terminal output are unacknowledged. */
   readonly windowBytes?: number
 }

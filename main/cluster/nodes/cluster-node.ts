@@ -22,6 +22,7 @@ import type { ClusterOptions } from '../spec/cluster-options.ts'
 import { machineEtcdctl } from '../../node-commands/clients/etcdctl.ts'
 import { etcdutl } from '../../node-commands/clients/etcdutl.ts'
 import { machineKubectl } from '../../node-commands/clients/kubectl.ts'
+import { kubeconfigReader } from '../../node-commands/clients/shell-kubeconfig.ts'
 import { policyAgentCertificate } from '../../node/network/policy/agent-certificate.ts'
 import type { Program, ProgramLookup } from '../../node/runtime/processes/program.ts'
 import { setLabVersion } from '../../node/runtime/processes/release-binary.ts'
@@ -222,6 +223,7 @@ export class ClusterNode {
       podRoutes: this.#dependencies.podRoutes,
       clusterDns: () => this.#clusterDns,
       interfaces: () => this.network.interfaces(),
+      kubeconfigReader: (files) => kubeconfigReader(machine, files),
       programs: new Map([
         ...this.#containerTools.programs,
         ...localClusterTools.map((name) => [name, this.#localClusterTool(name)] as const),

@@ -9,6 +9,8 @@ export interface TerminalSize {
 export interface Backend {
   /** Absent when nothing runs on the host. On Windows it is 0 for the first moments. */
   readonly hostPid?: number
+  /** Set while a login waits for its node or its lab to come back. */
+  readonly isLost?: boolean
   write(data: string | Buffer): void
   resize(size: TerminalSize): void
   /** While paused, programs that print are blocked. */

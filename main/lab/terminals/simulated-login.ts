@@ -7,6 +7,7 @@ import { jumpHostLogin } from '../../cluster/console/jump-host-login.ts'
 import { notice, type Backend, type BackendListener, type TerminalSize } from './backend.ts'
 
 type SimulatedTarget = Exclude<TerminalTarget, { kind: 'shell' }>
+type LoginStart = Pick<ConsoleOpen, 'cwd' | 'variables'>
 
 const retryMs = 250
 const windowBytes = 4 * 1024
@@ -25,7 +26,7 @@ export class SimulatedLogin implements Backend {
   readonly #target: SimulatedTarget
   readonly #thread: () => ConsoleBridge | undefined
   readonly #listener: BackendListener
-  readonly #directory: string
+  readonly #start: LoginStart
   #size: TerminalSize
   #connection: { readonly bridge: ConsoleBridge; readonly stop: () => void } | undefined
   #id = 0
@@ -43,9 +44,9 @@ export class SimulatedLogin implements Backend {
     thread: () => ConsoleBridge | undefined,
     size: TerminalSize,
     listener: BackendListener,
-    directory: string = '/root/workspace',
+    { cwd = '/root/workspace', variables }: { [K in keyof LoginStart]?: LoginStart[K] | undefined } = {},
   ) {
-    this.#directory = directory
+    this.#start = { cwd, ...(variables && { variables }) }
     this.#target = target
     this.#thread = thread
     this.#size = size
@@ -80,6 +81,10 @@ export class SimulatedLogin implements Backend {
     return Promise.resolve()
   }
 
+  get isLost(): boolean {
+    return this.#state === 'reconnecting'
+  }
+
   get #isExam(): boolean {
     return this.#target.kind === 'node' && this.#target.machine === jumpHostLogin
   }
@@ -101,7 +106,7 @@ export class SimulatedLogin implements Backend {
         stdin: true,
         windowBytes,
         ...this.#size,
-        ...loginFor(this.#target, this.#directory),
+        ...loginFor(this.#target, this.#start),
       },
       (event) => this.#receive(event),
       () => this.#lost('The lab stopped'),
@@ -169,8 +174,8 @@ export class SimulatedLogin implements Backend {
   }
 }
 
-function loginFor(target: SimulatedTarget, cwd: string): Pick<ConsoleOpen, 'machine' | 'argv' | 'cwd'> {
-  if (target.kind === 'node') return { machine: target.machine, cwd }
+function loginFor(target: SimulatedTarget, start: LoginStart): Pick<ConsoleOpen, 'machine' | 'argv'> & LoginStart {
+  if (target.kind === 'node') return { machine: target.machine, ...start }
   const flags = ['--kubeconfig=/etc/kubernetes/admin.conf', `--namespace=${target.namespace}`]
   if (target.container) flags.push(`--container=${target.container}`)
   const command = target.command?.length ? target.command : ['sh']

@@ -1,22 +1,28 @@
 import { release } from 'node:os'
 import { BridgeError, type Bridge } from '../../../preload/contract/bridge.ts'
 import { jumpHost } from '../../../preload/contract/exam.ts'
-import type { TerminalEvent, TerminalSession, TerminalTarget } from '../../../preload/contract/terminal.ts'
+import type { ShellPlace } from '../../../preload/contract/shell-place.ts'
+import type {
+  ButtonCommand,
+  EnteredCommand,
+  TerminalEvent,
+  TerminalSession,
+  TerminalTarget,
+} from '../../../preload/contract/terminal.ts'
 import type { ConsoleBridge } from '../../cluster/console/console-services.ts'
 import { jumpHostLogin } from '../../cluster/console/jump-host-login.ts'
 import { processTable } from '../host/process-table.ts'
 import { notice, type Backend, type BackendListener, type TerminalSize } from './backend.ts'
+import { ButtonCommands } from './button-commands.ts'
 import { programsOfShell } from './host-programs.ts'
 import { openHostPty } from './host-pty.ts'
 import type { TerminalPlace } from './host-shell.ts'
 import { TerminalOutput } from './output.ts'
 import { ScreenMode } from './screen-mode.ts'
+import { ShellState } from './shell-state.ts'
 import { SimulatedLogin } from './simulated-login.ts'
 
 export const sessionsMax = 32
-const screenIsTaken =
-  'An editor or a pager is open there. Close it first: Esc and :wq (save) or :q! (discard) in vim, Ctrl+X in nano, ' +
-  'q in a pager. Or open another terminal with +.'
 
 export interface TerminalOptions {
   readonly idPrefix?: string
@@ -33,6 +39,7 @@ interface Session {
   readonly backend: Backend
   readonly output: TerminalOutput
   readonly screen: ScreenMode
+  readonly shell: ShellState
   /** The terminals that list it. */
   owner: Terminals
   /** Until then, a shell runs only its start-up files, which hold no work of the user's. */
@@ -50,31 +57,45 @@ export class Terminals {
   readonly #ended = new Map<string, { readonly output: TerminalOutput; readonly exitCode: number }>()
   readonly #starting = new Set<Promise<Backend>>()
   readonly #options: TerminalOptions
+  readonly #buttons: ButtonCommands
   #next = 1
 
   constructor(place: () => TerminalPlace, thread: () => Bridge | undefined, options: TerminalOptions = {}) {
     this.#options = options
     this.#place = place
     this.#thread = thread as unknown as () => ConsoleBridge | undefined
+    this.#buttons = new ButtonCommands({
+      takeMarks: !options.jumpHost,
+      list: () => [...this.#sessions.values()].filter(({ facts }) => facts.target.kind === 'node'),
+      defaultMachine: () =>
+        options.jumpHost ? jumpHost : titleOf({ kind: 'node', machine: '' }, options.loginMachine?.()),
+      open: (machine, { columns, rows }, place) => this.open({ kind: 'node', machine }, columns, rows, place),
+      send: (id, keys) => this.#send(id, keys),
+      close: (id) => this.close(id),
+    })
   }
 
-  async open(target: TerminalTarget, columns: number, rows: number): Promise<TerminalSession> {
+  /** A node's login starts in `place`, if one is given. */
+  async open(target: TerminalTarget, columns: number, rows: number, place?: ShellPlace): Promise<TerminalSession> {
     if (!isTarget(target)) throw invalid('the target must be a shell, a node or a container')
     if (this.#options.jumpHost) {
       if (target.kind !== 'node') throw invalid(`in an exam, terminals open on ${jumpHost}; use ssh from there`)
       target = { kind: 'node', machine: jumpHost }
     }
     if (this.#sessions.size + this.#starting.size >= sessionsMax) {
-      throw invalid(`no more than ${sessionsMax} terminals at a time`)
+      throw invalid(`no more than ${sessionsMax} terminals at a time; close one first`)
     }
     const id = `${this.#options.idPrefix ?? 't'}${this.#next++}`
     let session: Session | undefined = undefined
     const output = new TerminalOutput((paused) => session?.backend.setPaused(paused))
     const screen = new ScreenMode()
+    const shell = new ShellState()
     const listener: BackendListener = {
       onData: (data, marks) => {
         screen.read(data)
+        shell.read(marks)
         output.push(data, marks)
+        this.#buttons.changed()
         if (session) showNotice(session)
       },
       onExit: (exitCode) => {
@@ -83,6 +104,7 @@ export class Terminals {
         owner.#ended.set(id, { output, exitCode })
         if (owner.#ended.size > sessionsMax) owner.#ended.delete(owner.#ended.keys().next().value!)
         output.end(exitCode)
+        this.#buttons.changed()
       },
     }
     const size = sizeOf(columns, rows)
@@ -97,7 +119,10 @@ export class Terminals {
       }
     } else {
       const login = this.#options.jumpHost ? ({ kind: 'node', machine: jumpHostLogin } as const) : target
-      backend = new SimulatedLogin(login, this.#thread, size, listener, this.#options.directory)
+      backend = new SimulatedLogin(login, this.#thread, size, listener, {
+        cwd: place?.directory ?? this.#options.directory,
+        variables: place?.variables,
+      })
     }
     const facts: TerminalSession = {
       id,
@@ -105,7 +130,7 @@ export class Terminals {
       title: titleOf(target, this.#options.loginMachine?.()),
       ...hostFacts(backend),
     }
-    session = { facts, backend, output, screen, owner: this }
+    session = { facts, backend, output, screen, shell, owner: this }
     this.#sessions.set(id, session)
     return facts
   }
@@ -114,14 +139,25 @@ export class Terminals {
     return [...this.#sessions.values()].map(({ facts }) => facts)
   }
 
-  write(id: string, data: string, isCommand = false): void {
+  write(id: string, data: string): void {
     if (typeof data !== 'string') throw invalid('data must be a string')
+    const { shell, screen } = this.#session(id)
+    shell.noteKeys(data)
+    screen.forgetPrompt()
+    this.#send(id, data)
+    this.#buttons.changed()
+  }
+
+  async enter(command: ButtonCommand): Promise<EnteredCommand> {
+    if (!isButtonCommand(command)) throw invalid('a command is text, without control characters unless it runs')
+    return this.#buttons.enter(command)
+  }
+
+  #send(id: string, data: string): void {
     const session = this.#session(id)
-    const { backend, output, screen } = session
-    if (isCommand && screen.isTaken) throw new BridgeError({ code: 'unavailable', message: screenIsTaken })
     session.hasInput = true
-    backend.write(data)
-    if (data === '\x03') output.interrupt()
+    session.backend.write(data)
+    if (data === '\x03') session.output.interrupt()
   }
 
   /** Each character of `data` is one byte. */
@@ -208,6 +244,13 @@ function showNotice(session: Session): void {
 
 function invalid(message: string): BridgeError {
   return new BridgeError({ code: 'invalid', message })
+}
+
+function isButtonCommand({ text, runs, machine = '', lesson }: ButtonCommand): boolean {
+  const shown: unknown = lesson ? lesson.shown : []
+  const hasTexts =
+    Array.isArray(shown) && [text, machine, ...(shown as unknown[])].every((each) => typeof each === 'string')
+  return hasTexts && (runs || !/\p{Cc}/u.test(text))
 }
 
 function isTarget(target: TerminalTarget | undefined): boolean {

@@ -1,10 +1,10 @@
 import type { KubectlConnector } from '../../cli/kubectl/connector.ts'
 import type { ConfigFiles } from '../../cli/common/config/load.ts'
 import { ifReadable } from '../../node/runtime/files/config-file.ts'
-import { lookupPath } from '../../node/runtime/files/lookup-path.ts'
 import { FileError } from '../../node/file-error.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
 import { openPath } from '../../node/runtime/processes/open-path.ts'
+import { configFiles } from './config-files.ts'
 import { readToEnd } from './streams.ts'
 import { withMistake } from '../../cli/common/mistake.ts'
 
@@ -66,15 +66,9 @@ export function localFiles(context: ProcessContext): Files {
       })
   return {
     config: {
+      ...configFiles(files),
       exists: (path) => piped.has(context.path(path)) || files.exists(path),
       read: (path) => piped.get(context.path(path)) ?? files.read(path),
-      replace(path, text) {
-        const folder = path.slice(0, path.lastIndexOf('/'))
-        if (!files.exists(folder)) files.makeDirectory(folder, { parents: true })
-        files.write(path, text, { mode: 0o600 })
-      },
-      resolve: (folder, path) => lookupPath(files, folder, path || '.'),
-      folderOf: (path) => path.slice(0, path.lastIndexOf('/')) || '/',
     },
     kindOfPath,
     readFileNow,

@@ -5,6 +5,7 @@ import type { PodInterface } from '../../node/network/pod-network.ts'
 import type { RuntimeIdentity } from '../../node/runtime/identity.ts'
 import type { RuntimeState } from '../../node/runtime/state.ts'
 import type { ProcessContext, Program, ProgramTable, Resolver } from '../../node/runtime/processes/program.ts'
+import type { KubeconfigReader } from '../../node/runtime/processes/terminal.ts'
 import { standardPrograms } from '../../programs/standard-programs.ts'
 import { FileSystem, type MountPoint, type MountTable } from '../../node/runtime/files/file-system.ts'
 import type { DirectoryInode } from '../../node/runtime/files/inode.ts'
@@ -36,6 +37,8 @@ export interface HostFacts {
   readonly clusterDns?: () => ClusterDns | undefined
   /** Additional commands for this machine. */
   readonly programs?: ProgramTable
+  /** Makes a login's reader of kubeconfig files. */
+  readonly kubeconfigReader?: (files: FileSystem) => KubeconfigReader
   /** Wraps each of the machine's commands. */
   readonly wrap?: (name: string, program: Program) => Program
   /** Adds the files that only login sessions need. */

@@ -34,6 +34,8 @@ export interface LoginOptions {
   readonly takesMarks?: boolean
   /** The directory to start in; the home directory if absent or missing. */
   readonly cwd?: string
+  /** Exported variables that the login takes over from another shell. */
+  readonly variables?: Readonly<Record<string, string>>
   /** Whether standard input is open. */
   readonly stdin: boolean
   /** Address of the machine that the login comes from. */
@@ -120,6 +122,7 @@ export class HostSession {
     )
     // A program that runs without a shell is no login: it is the lab's own script, or comes from a container.
     if (!options.argv) for (const entry of pamEnvironment(host.files)) env.set(...entry)
+    for (const entry of Object.entries(options.variables ?? {})) env.set(...entry)
     if (options.from) env.set('SSH_CLIENT', `${options.from} 50022 22`)
     if (actor === 'script') env.set(untracedVariable, '1')
     let files: OpenFile[]
@@ -128,6 +131,8 @@ export class HostSession {
       this.terminal.rows = options.rows ?? 24
       this.terminal.isInWindow = options.isInWindow ?? false
       this.terminal.takesMarks = options.takesMarks ?? false
+      this.terminal.inherited = options.variables ?? {}
+      this.terminal.kubeconfigOf = facts.kubeconfigReader?.(options.files ?? host.files)
       this.terminal.onCommandLine = (text) => {
         const event: LineStart = { name: 'line-start', machine: facts.machine.name, text }
         if (actor === 'user') facts.machine.kernel.trace.emit(0, event)

@@ -38,7 +38,7 @@ function forwardedUrl(target: NonNullable<Action['page']>): Promise<string> {
 export async function perform({ command, power, page, view, usageOf, tellsCall }: Action): Promise<void> {
   const commands = useCommands()
   const earlier = new Set(commands.all.map(({ id }) => id))
-  if (command) await useTerminals().run(command, 'typed')
+  if (command) await useTerminals().run(command)
   if (power) {
     const nodes = useCluster().nodes.filter((node) => zoneOf(node) === power.zone)
     if (nodes.length === 0) throw new Error(`The zone ${power.zone} has no node.`)

@@ -60,7 +60,11 @@ async function onClick(event: MouseEvent): Promise<void> {
   try {
     if (target instanceof HTMLAnchorElement) await openLink(target.href)
     else if (action === 'copy' || target.tagName === 'CODE') toasts.copy(target.textContent, '')
-    else await terminals.run(target.textContent, action === 'interrupt')
+    else {
+      const page = target.closest('[data-instructions]') ?? root.value!
+      const shown = [...page.querySelectorAll('code')].map((code) => code.textContent)
+      await terminals.run(target.textContent, { machine: '', lesson: { shown, interrupts: action === 'interrupt' } })
+    }
   } catch (error) {
     toasts.failure('The action failed', error)
   }

@@ -1,3 +1,4 @@
+import { until } from '@vueuse/core'
 import { computed, onScopeDispose, ref, shallowRef, watch, type Ref } from 'vue'
 import type { LessonState } from '../../../preload/contract/lessons.ts'
 import { demonstratedStory, type Demonstration } from '../../../preload/contract/quiz.ts'
@@ -6,11 +7,14 @@ import { useCommands } from '../../shared/stores/commands.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
+import { useShells } from '../../shared/stores/shells.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
 
 /** The learner sees the cluster as it was before. */
 const lookFirstMs = 1_500
+/** A command that runs for longer than this does not end, so the look takes another terminal. */
+const endWaitMs = 60_000
 
 /** Once its cluster is ready, runs a demonstration in the terminal and opens its picture. The result is true until then. */
 export function useDemonstration(state: () => LessonState, steps: () => Demonstration | undefined): Ref<boolean> {
@@ -18,10 +22,11 @@ export function useDemonstration(state: () => LessonState, steps: () => Demonstr
   const lesson = useLesson()
   const navigation = useNavigation()
   const player = usePlayer()
+  const shells = useShells()
   const subject = useSubject()
   const terminals = useTerminals()
   const isRunning = ref(state().pageIndex === 0)
-  const ran = shallowRef<{ readonly earlier: ReadonlySet<string>; readonly lastLine: unknown }>()
+  const ran = shallowRef<{ readonly earlier: ReadonlySet<string>; readonly lines: string }>()
   let isLeft = false
   onScopeDispose(() => (isLeft = true))
 
@@ -33,16 +38,17 @@ export function useDemonstration(state: () => LessonState, steps: () => Demonstr
       // A window that is reloaded then finds the second page, and does not run the commands again.
       () => lesson.goTo(1),
       () => (earlier = new Set(commands.everything.map(({ id }) => id))),
-      () => terminals.run(run, terminals.isMidLine),
+      () => terminals.run(run),
       () => lesson.skipTime(wait),
-      () => look && terminals.run(look, terminals.isMidLine),
+      () => look && until(() => shells.running.has(terminals.activeId)).toBe(false, { timeout: endWaitMs }),
+      () => look && terminals.run(look),
     ]
     for (const action of actions) {
       // The terminal would now be that of the user's own lab.
       if (isLeft || lesson.state?.presentation !== 'demonstration') return
       await action()
     }
-    ran.value = { earlier, lastLine: terminals.lastLine }
+    ran.value = { earlier, lines: `${run}\n${look ?? ''}` }
     isRunning.value = false
   }
 
@@ -64,7 +70,8 @@ export function useDemonstration(state: () => LessonState, steps: () => Demonstr
     // The look at the result may be a story too, which closes this one. The learner's own commands may do so.
     [() => story.value?.id, () => commands.lastAct?.id],
     ([id]) => {
-      if (!id || terminals.lastLine !== ran.value?.lastLine || navigation.place.view !== 'map') return
+      const hasRunOwn = !ran.value?.lines.includes(shells.lastRun?.text ?? '')
+      if (!id || hasRunOwn || navigation.place.view !== 'map') return
       const picture = steps()?.picture
       if (picture === 'story') return player.open(id, outcomeKey, 'story')
       if (picture === 'api-server') navigation.go('api-server', 'commands')

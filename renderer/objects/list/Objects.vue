@@ -223,6 +223,15 @@ provideCommands({ 'table.search': { run: () => searchBox.value?.focus() } })
               >Change or clear the search and the label selector.</EmptyState
             >
             <EmptyState v-else-if="table.state.value === 'loading'" title="Reading the list" busy />
+            <EmptyState
+              v-else-if="namespaces.length > 0 && !lab.scope"
+              :title="`No ${resource?.plural ?? 'objects'} in ${namespaces.join(', ')}`"
+            >
+              New objects appear here automatically.
+              <template #actions>
+                <button class="button" @click="navigation.namespaces = []">Show all namespaces</button>
+              </template>
+            </EmptyState>
             <EmptyState v-else :title="`No ${resource?.plural ?? 'objects'} here`"
               >New objects appear here automatically.</EmptyState
             >

@@ -1,15 +1,11 @@
 import { defineStore } from 'pinia'
-import { computed, ref, watch } from 'vue'
+import { computed, ref } from 'vue'
 import { isShownInLessons, noHints, type Hint } from '../../../preload/contract/hints.ts'
 import { isOffered } from '../bridge/availability.ts'
 import { useLatest } from '../bridge/stream.ts'
 import { useLesson } from './lessons.ts'
-import { reportFailure } from './report-failure.ts'
 import { useSettings } from './settings.ts'
 import { useTerminals } from './terminals.ts'
-
-/** Ctrl-E and Ctrl-U, after which Ctrl-Y brings back what was on the line. */
-const clearLine = '\x05\x15'
 
 /** The hints for mistakes in simulated terminals, as far as the setting and the current lesson allow them. */
 export const useHints = defineStore('hints', () => {
@@ -28,25 +24,11 @@ export const useHints = defineStore('hints', () => {
     return hint?.id === dismissed.value?.id && hint?.text === dismissed.value?.text ? undefined : hint
   })
 
-  /** The node's terminal in which the last line was entered. Another one may be on another machine. */
-  let sessionId = terminals.activeId
-  watch(
-    () => terminals.lastLine,
-    (line) => {
-      const session = terminals.sessions.find(({ id }) => id === line?.id)
-      if (session?.target.kind === 'node') sessionId = session.id
-    },
-  )
-
-  /** Types the correction on a node's prompt, never on the user's own computer. The user presses Enter. */
+  /** Types the correction on the machine of the mistake. The user presses Enter. */
   async function typeCorrection(): Promise<void> {
-    const correction = current.value?.correction
-    if (!correction || /\p{Cc}/u.test(correction)) return
-    const session = terminals.sessions.find(({ id }) => id === sessionId)
-    if (session?.target.kind !== 'node') return terminals.type(correction)
-    terminals.activeId = session.id
-    terminals.focus()
-    await terminals.write(session.id, clearLine + correction, true).catch(reportFailure('The correction was not typed'))
+    const { correction, machine } = current.value ?? {}
+    if (!correction || machine === undefined || /\p{Cc}/u.test(correction)) return
+    await terminals.type(correction, { machine, activeId: terminals.lastLine?.id ?? terminals.activeId })
   }
 
   return {

@@ -38,7 +38,12 @@ export const useNavigation = defineStore('navigation', () => {
   const panel = usePanel()
   const visits = ref(0)
   const selections = ref(0)
-  const namespaces = ref<string[]>([])
+  const shellNamespace = ref<string>()
+  const chosenNamespaces = ref<string[]>()
+  const namespaces = computed({
+    get: (): string[] => chosenNamespaces.value ?? (shellNamespace.value ? [shellNamespace.value] : []),
+    set: (next) => (chosenNamespaces.value = next),
+  })
   const selection = computed(() => panel.newest('inspector')?.selection)
 
   const filling = ref<Filled>()
@@ -116,8 +121,9 @@ export const useNavigation = defineStore('navigation', () => {
 
   return {
     place,
-    /** The namespaces that tables are limited to; none means all. */
+    /** The namespaces that tables are limited to; none means all. Until the user chooses, it is the terminal's. */
     namespaces,
+    shellNamespace,
     /** `namespace`, unless it is the current one: the only one that tables are limited to, or else `default`. */
     foreign: (namespace: string | undefined): string | undefined => {
       const current = namespaces.value.length === 1 ? namespaces.value[0] : 'default'

@@ -1,5 +1,5 @@
-/** What outlasts a reload of this tab. `suggested.ID`: that terminal has an assistant's line on its prompt. */
-type Flag = 'takesOver' | 'acceptsSmallScreen' | `suggested.${string}`
+/** What outlasts a reload of this tab. */
+type Flag = 'takesOver' | 'acceptsSmallScreen'
 
 const flags = new Map<Flag, boolean>()
 

@@ -1,24 +1,26 @@
 import { defineStore } from 'pinia'
-import { computed, markRaw, ref, shallowRef, watch, watchEffect } from 'vue'
-import { BridgeError } from '../../../preload/contract/bridge.ts'
-import type { TerminalSession, TerminalTarget } from '../../../preload/contract/terminal.ts'
+import { computed, ref, shallowRef, watch, watchEffect } from 'vue'
+import type {
+  ButtonCommand,
+  EnteredCommand,
+  TerminalSession,
+  TerminalTarget,
+} from '../../../preload/contract/terminal.ts'
 import { viewDeclarations } from '../../../preload/contract/views.ts'
 import { call } from '../bridge/bridge.ts'
 import { hashOf, useNavigation } from './navigation.ts'
 import { reportFailure } from './report-failure.ts'
 import { useSettings } from './settings.ts'
+import { useShells } from './shells.ts'
 import { loadLayout, saveLayout } from './terminal-layout.ts'
 import { useToasts } from './toasts.ts'
-import { hasFlag, setFlag } from './tab-flags.ts'
 
 /** A login on the first control-plane node. */
 export const defaultTarget: TerminalTarget = { kind: 'node', machine: '' }
 const panesMax = 4
-/** After Ctrl-C, a program such as `watch` gets this long to leave the screen. */
-const interruptWaitsMs = [100, 300, 600]
 
-/** Whether Ctrl-C precedes a command. With `typed`, it does only if the command would join a half-typed line. */
-type Interruption = boolean | 'typed'
+/** What a button may say about where its command belongs. */
+type Placement = Partial<Pick<ButtonCommand, 'activeId' | 'machine' | 'staysInActive' | 'lesson'>>
 
 /** Panes side by side. All have one target, so a tab is never part host and part simulation. */
 export interface TerminalTab {
@@ -32,6 +34,7 @@ export const labelOf = (session: TerminalSession): string => (isHost(session) ? 
 /** The open terminals, as tabs. Sessions run in the lab, so a reloaded window can reattach to them. */
 export const useTerminals = defineStore('terminals', () => {
   const settings = useSettings()
+  const shells = useShells()
   const toasts = useToasts()
   const layout = loadLayout()
   const sessions = shallowRef<readonly TerminalSession[]>([])
@@ -42,10 +45,6 @@ export const useTerminals = defineStore('terminals', () => {
   const focusRequests = ref(0)
   /** The user moves through the window by keyboard, so single keys are shortcuts and not text for the terminal. */
   const isLeft = ref(false)
-  /** The sessions with text that has been typed but not entered. */
-  const midLine = ref(new Set<string>())
-  /** A new object for each line that is entered, with its session. */
-  const lastLine = shallowRef<{ readonly id: string }>()
   /** The sessions in which an editor or a pager has the screen. */
   const fullScreen = ref(new Set<string>())
   /** The height that the active screen needs, in px. The dock grows to give it. */
@@ -67,6 +66,14 @@ export const useTerminals = defineStore('terminals', () => {
   const canSplit = computed(() => (activeTab.value?.panes.length ?? panesMax) < panesMax)
 
   const navigation = useNavigation()
+  /** What kubectl would find in the active terminal. */
+  const kubeconfig = computed(() =>
+    exited.value.has(activeId.value) ? undefined : shells.kubeconfigOf(activeId.value),
+  )
+  // A terminal without a kubeconfig, such as a worker's, leaves the tables where they are.
+  watchEffect(() => {
+    if (kubeconfig.value?.current) navigation.shellNamespace = kubeconfig.value.current.namespace
+  })
   const isReading = (): boolean =>
     viewDeclarations.some(({ name, isReading }) => isReading && name === navigation.place.view)
   /** The terminal makes room for a reading view, until it is asked for. */
@@ -102,12 +109,16 @@ export const useTerminals = defineStore('terminals', () => {
     (open) => open || (maximised.value = false),
   )
 
+  const add = (session: TerminalSession, tab = session.id): void => {
+    tabOf.value[session.id] = tab
+    exited.value.delete(session.id)
+    sessions.value = [...sessions.value.filter((other) => other.id !== session.id), session]
+  }
+
   const open = async (target: TerminalTarget, tab?: string): Promise<TerminalSession | undefined> => {
     try {
       const session = await call('terminal.open', { target, ...size })
-      tabOf.value[session.id] = tab ?? session.id
-      exited.value.delete(session.id)
-      sessions.value = [...sessions.value.filter((other) => other.id !== session.id), session]
+      add(session, tab)
       activeId.value = session.id
       return session
     } catch (error) {
@@ -121,6 +132,7 @@ export const useTerminals = defineStore('terminals', () => {
     const sibling = activeTab.value?.panes.find((session) => session.id !== id)
     sessions.value = sessions.value.filter((session) => session.id !== id)
     delete tabOf.value[id]
+    shells.forget(id)
     if (activeId.value === id) {
       activeId.value = (sibling ?? sessions.value[index] ?? sessions.value[index - 1])?.id ?? ''
     }
@@ -131,8 +143,8 @@ export const useTerminals = defineStore('terminals', () => {
   const closing = shallowRef<{ readonly ids: readonly string[]; readonly programs: readonly string[] }>()
   /** Closes sessions for the user, who is asked first if that ends a program on their computer. */
   const requestClose = async (ids: readonly string[]): Promise<void> => {
-    const shells = sessions.value.filter((session) => ids.includes(session.id) && isHost(session))
-    const found = await Promise.all(shells.map(({ id }) => call('terminal.programs', { id }).catch(() => [])))
+    const onHost = sessions.value.filter((session) => ids.includes(session.id) && isHost(session))
+    const found = await Promise.all(onHost.map(({ id }) => call('terminal.programs', { id }).catch(() => [])))
     const programs = [...new Set(found.flat())]
     if (programs.length > 0) closing.value = { ids, programs }
     else await Promise.all(ids.map(close))
@@ -154,13 +166,7 @@ export const useTerminals = defineStore('terminals', () => {
 
   const refuse = (error: unknown): void => void toasts.failure('The command was not sent to the terminal', error)
 
-  const write = async (id: string, data: string, isCommand = false): Promise<void> => {
-    if (data.endsWith('\r') && (data.length > 1 || midLine.value.has(id))) lastLine.value = { id }
-    if (['\r', '\x03', '\x15'].includes(data.slice(-1))) midLine.value.delete(id)
-    else midLine.value.add(id)
-    if (data.endsWith('\r') || data.endsWith('\x03')) setFlag(`suggested.${id}`, false)
-    await call('terminal.write', { id, data, ...(isCommand && { isCommand }) })
-  }
+  const write = (id: string, data: string): Promise<unknown> => call('terminal.write', { id, data })
 
   const notTyped = reportFailure('The terminal is not responding', 'not-found', 'unsupported')
   /** Gives the active terminal keys that were typed elsewhere, and the focus for those that follow. */
@@ -180,39 +186,24 @@ export const useTerminals = defineStore('terminals', () => {
     focus()
   }
 
-  /** Writes to a control-plane login, never the host's shell. */
-  const send = async (data: string, interruption: Interruption = false): Promise<void> => {
-    if (sessions.value.length === 0) await restore()
-    const logins = sessions.value.filter(
-      ({ id, target }) => target.kind === 'node' && target.machine === '' && !exited.value.has(id),
-    )
-    const login = logins.find(({ id }) => id === activeId.value) ?? logins[0] ?? (await open(defaultTarget))
-    if (!login) return
-    activeId.value = login.id
-    focus()
-    const interrupt =
-      hasFlag(`suggested.${login.id}`) || (interruption === 'typed' ? midLine.value.has(login.id) : interruption)
-    if (interrupt) await write(login.id, '\x03').catch(refuse)
-    const waitsMs = interrupt ? [...interruptWaitsMs] : []
-    for (;;) {
-      try {
-        return await write(login.id, data, true)
-      } catch (error) {
-        const waitMs = error instanceof BridgeError && error.code === 'unavailable' ? waitsMs.shift() : undefined
-        if (waitMs === undefined) return refuse(error)
-        await new Promise((resolve) => setTimeout(resolve, waitMs))
-      }
-    }
+  let lastEntry: Promise<unknown> = Promise.resolve()
+  /** Gives a command to a free prompt, and shows that terminal. Each waits for the one before, which may change tabs. */
+  const enter = (text: string, runs: boolean, placement: Placement): Promise<EnteredCommand> => {
+    reveal()
+    const entry = lastEntry.then(async () => {
+      if (sessions.value.length === 0 || loading) await restore()
+      const entered = await call('terminal.enter', { text, runs, activeId: activeId.value, ...size, ...placement })
+      if (!sessions.value.some(({ id }) => id === entered.session.id)) add(entered.session)
+      activeId.value = entered.session.id
+      return entered
+    })
+    lastEntry = entry.catch(() => {})
+    return entry
   }
-
-  /** Types a command. The user presses Enter. */
-  const type = async (command: string): Promise<void> =>
-    /\p{Cc}/u.test(command) ? refuse(new Error('It contains control characters.')) : send(command)
-
-  /** Runs lines of a lesson or of the manual. */
-  const run = async (lines: string, interrupt: Interruption): Promise<void> => {
-    // Replaces control characters, because a tab would trigger completion.
-    await send(`${lines.replace(/[^\P{Cc}\n]/gu, ' ').replaceAll('\n', '\r')}\r`, interrupt)
+  const enterClicked = async (text: string, runs: boolean, placement: Placement): Promise<void> => {
+    if (!runs && /\p{Cc}/u.test(text)) return refuse(new Error('It contains control characters.'))
+    focus()
+    await enter(text, runs, placement).catch(refuse)
   }
 
   return {
@@ -221,16 +212,15 @@ export const useTerminals = defineStore('terminals', () => {
     activeId,
     activeTab,
     canSplit,
+    kubeconfig,
     exited,
     fullScreen,
     neededHeight,
     isEditing: computed(() => activeTab.value?.panes.some(({ id }) => fullScreen.value.has(id)) ?? false),
-    /** For each drawn session, the machine that its prompt names, while it is a node's and waits for a command. */
-    emptyNodePrompts: markRaw(new Map<string, () => string | undefined>()),
-    /** Types a line that only the user's Enter may run, so a clicked command drops it. */
-    suggest: (id: string, line: string): Promise<void> => {
-      setFlag(`suggested.${id}`, true)
-      return write(id, line, true)
+    /** Types a line that the user did not ask for. It leaves the focus alone, so that no stray Enter runs the line. */
+    suggest: (line: string, staysInActive: boolean): Promise<EnteredCommand> => {
+      focusRequests.value = 0
+      return enter(line, false, { staysInActive })
     },
     reveal,
     focusRequests,
@@ -242,8 +232,10 @@ export const useTerminals = defineStore('terminals', () => {
       focus()
     },
     isLeft,
-    isMidLine: computed(() => midLine.value.has(activeId.value)),
-    lastLine,
+    /** Whether the active terminal's prompt has text that has not been entered. */
+    isMidLine: computed(() => Boolean(shells.prompts.get(activeId.value)?.line?.text)),
+    /** A new object for each line that a node's shell runs, with its session. */
+    lastLine: computed(() => shells.lastRun),
     write,
     forward,
     pasted,
@@ -258,8 +250,10 @@ export const useTerminals = defineStore('terminals', () => {
     requestClose,
     closing,
     restore,
-    type,
-    run,
+    /** Types a command, by default on the first control-plane node. The user presses Enter. */
+    type: (command: string, placement: Placement = { machine: '' }) => enterClicked(command, false, placement),
+    /** Runs lines, by default on the first control-plane node. */
+    run: (lines: string, placement: Placement = { machine: '' }) => enterClicked(lines, true, placement),
     markExited: (id: string) => exited.value.add(id),
     setSize: (columns: number, rows: number) => (size = { columns, rows }),
     split: async (): Promise<void> => {

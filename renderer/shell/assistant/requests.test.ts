@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import { bridge } from '../../shared/bridge/bridge.ts'
+import { useShells } from '../../shared/stores/shells.ts'
 import { defaultTarget, useTerminals } from '../../shared/stores/terminals.ts'
 import { withLab } from '../../testing/mount.ts'
 import { perform } from './requests.ts'
@@ -11,34 +12,29 @@ async function start() {
   const terminals = useTerminals()
   const { id } = (await terminals.open(defaultTarget))!
   const { mock } = vi.spyOn(bridge(), 'call')
-  const writes = () => mock.calls.filter(([name]) => name === 'terminal.write').map(([, argument]) => argument)
-  return { terminals, id, writes }
+  const entries = () => mock.calls.filter(([name]) => name === 'terminal.enter').map(([, argument]) => argument)
+  return { terminals, id, entries }
 }
 
-test('a waiting suggestion ends with its permission', async () => {
-  const { terminals, id, writes } = await start()
-  let isAllowed = true
-  const answer = perform(request, () => isAllowed)
-  isAllowed = false
-  terminals.emptyNodePrompts.set(id, () => 'controlplane')
-  await expect(answer).rejects.toThrow('off')
-  expect(writes()).toEqual([])
+test('a suggestion needs its permission', async () => {
+  const { entries } = await start()
+  await expect(perform(request, () => false)).rejects.toThrow('off')
+  expect(entries()).toEqual([])
 })
 
-test('a waiting suggestion does not follow the user to another tab', async () => {
-  const { terminals, writes } = await start()
-  const answer = perform(request, () => true)
-  terminals.activeId = 'other'
-  terminals.emptyNodePrompts.set('other', () => 'worker-1')
-  await expect(answer).rejects.toThrow('empty prompt')
-  expect(writes()).toEqual([])
+test('a suggestion names its machine, does not run, and takes no focus', async () => {
+  const { terminals, id, entries } = await start()
+  terminals.focus()
+  expect(await perform(request, () => true)).toMatchObject({ machine: 'controlplane' })
+  expect(entries()).toMatchObject([{ text: request.line, runs: false, activeId: id }])
+  expect(terminals.focusRequests).toBe(0)
 })
 
-test('a suggestion names its machine, and a clicked command drops it', async () => {
-  const { terminals, id, writes } = await start()
-  terminals.emptyNodePrompts.set(id, () => 'worker-1')
-  expect(await perform(request, () => true)).toMatchObject({ machine: 'worker-1' })
-  await terminals.run('ls', false)
-  await terminals.run('pwd', false)
-  expect(writes()).toMatchObject([request.line, '\x03', 'ls\r', 'pwd\r'].map((data) => ({ data })))
+test('a suggestion does not take the user away from a line', async () => {
+  const { terminals, id } = await start()
+  await terminals.write(id, 'ls')
+  useShells().take(id, { type: 'prompt', shell: 'a', machine: 'controlplane', isContinued: false }, false)
+  useShells().take(id, { type: 'line', text: 'ls', cursor: 2 }, false)
+  await expect(perform(request, () => true)).rejects.toThrow('empty prompt')
+  expect(terminals.sessions).toHaveLength(1)
 })

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ArrowLeft, PanelRight } from '@lucide/vue'
-import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue'
+import { computed, ref, shallowRef, useTemplateRef, watch, watchPostEffect } from 'vue'
 import { provideCommands } from '../../shared/stores/app-commands.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
@@ -44,6 +44,11 @@ watch(
 )
 watch([contents, name], () => contents.value?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' }), {
   flush: 'post',
+})
+watchPostEffect(() => {
+  if (!manual.wantsSearch || !searchBox.value) return
+  if (!navigation.hasMovedOn()) searchBox.value.focus()
+  manual.wantsSearch = false
 })
 provideCommands({ 'table.search': { run: () => searchBox.value?.focus() } })
 

@@ -25,7 +25,7 @@ async function start(arrange?: () => unknown): Promise<ReturnType<typeof useManu
 async function writesOfRun(commands: string): Promise<unknown[]> {
   const call = vi.spyOn(bridge(), 'call')
   await useManual().run(commands)
-  return call.mock.calls.filter(([name]) => name === 'terminal.write').map(([, argument]) => argument)
+  return call.mock.calls.filter(([name]) => name === 'terminal.enter').map(([, argument]) => argument)
 }
 
 test('F1 opens the contents at first, and later the page that was read', async () => {
@@ -58,16 +58,14 @@ test('the page stays in the panel across a lab switch, until it is closed', asyn
   expect(usePanel().shown).toBeUndefined()
 })
 
-test("Run passes over the user's own shell, and drops a half-typed line on the node", async () => {
+test("Run passes over the user's own shell, and a half-typed line on the node", async () => {
   await start()
   const terminals = useTerminals()
   const { id } = (await terminals.open(defaultTarget))!
   await terminals.write(id, 'kubectl delete ')
   await terminals.open({ kind: 'shell' })
-  expect(await writesOfRun('a\nb')).toEqual([
-    { id, data: '\x03' },
-    { id, data: 'a\rb\r', isCommand: true },
-  ])
+  expect(await writesOfRun('a\nb')).toMatchObject([{ text: 'a\nb', runs: true, machine: '' }])
+  expect([terminals.sessions.length, terminals.activeId]).toEqual([3, terminals.sessions[2]!.id])
 })
 
 test.each([

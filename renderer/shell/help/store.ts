@@ -21,6 +21,8 @@ export const useManual = defineStore('manual', () => {
   const trail = ref<ReadingPlace[]>([])
   /** Set until the panel has taken the keyboard focus. */
   const wantsFocus = ref(false)
+  /** Set until the view's search box has taken the keyboard focus. */
+  const wantsSearch = ref(false)
   const isView = computed(() => navigation.place.view === 'manual')
   const entry: PanelEntry = { part: 'manual', title: 'the manual', stays: true }
 
@@ -62,6 +64,7 @@ export const useManual = defineStore('manual', () => {
     bookmark: computed(() => bookmark.value),
     trail,
     wantsFocus,
+    wantsSearch,
     whyNoRun,
     mark,
     openBeside,
@@ -72,8 +75,10 @@ export const useManual = defineStore('manual', () => {
     },
     /** Returns to the place. If the page already covers something in the panel, it returns to that instead. */
     resume(): void {
-      if (isView.value || bookmark.value.shownIn === 'view') openAsView()
-      else if (panel.shown === 'manual' && panel.previous) panel.back()
+      if (isView.value || bookmark.value.shownIn === 'view') {
+        openAsView()
+        wantsSearch.value = true
+      } else if (panel.shown === 'manual' && panel.previous) panel.back()
       else {
         openBeside()
         wantsFocus.value = true
@@ -82,7 +87,7 @@ export const useManual = defineStore('manual', () => {
     async run(commands: string): Promise<void> {
       if (whyNoRun.value) return
       openBeside()
-      await terminals.run(commands, 'typed')
+      await terminals.run(commands)
     },
   }
 })

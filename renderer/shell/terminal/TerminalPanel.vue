@@ -10,6 +10,7 @@ import { isPast } from '../../shared/bridge/past.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import { hostHas, whyMissing } from '../../shared/bridge/host.ts'
 import { commandAction } from '../menu/command-action.ts'
+import KubeconfigMenus from './KubeconfigMenus.vue'
 import TerminalHint from './TerminalHint.vue'
 import TerminalPanes from './TerminalPanes.vue'
 
@@ -120,6 +121,7 @@ function move(by: number): void {
       <span v-if="!exam" class="leave second" :title="`${leaveKeys} moves the focus out of the terminal and back`"
         ><kbd>{{ leaveKeys }}</kbd> <span class="out">to unfocus</span><span class="in">to focus</span></span
       >
+      <KubeconfigMenus v-if="!exam" />
       <button
         v-if="!exam && terminals.maximised"
         class="icon-button"

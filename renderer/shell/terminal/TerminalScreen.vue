@@ -21,7 +21,6 @@ import { workFocus } from '../menu/work-focus.ts'
 import { Blocks } from './blocks/blocks.ts'
 import { useCommandLinks } from './command-links.ts'
 import { useConnection } from './connection.ts'
-import { emptyPromptMachine } from './empty-prompt.ts'
 import { useTerminalKeys } from './keys.ts'
 import { SpanIndex } from './links/span-index.ts'
 import LineHelp from './line/LineHelp.vue'
@@ -91,11 +90,7 @@ terminal.onResize(({ cols, rows }) => {
   void call('terminal.resize', { id: props.session.id, columns: cols, rows }).catch(notResized)
 })
 
-const promptMachine = (): string | undefined =>
-  props.session.target.kind === 'node' ? emptyPromptMachine(terminal) : undefined
-const isAtNodePrompt = (): boolean => promptMachine() !== undefined
-terminals.emptyNodePrompts.set(props.session.id, promptMachine)
-onBeforeUnmount(() => terminals.emptyNodePrompts.delete(props.session.id))
+const isAtNodePrompt = (): boolean => shells.emptyPromptMachine(props.session.id) !== undefined
 const paste = (text: string): unknown => (isAtNodePrompt() && reviewPasted(text, true)) || terminal.paste(text)
 watch(
   () => props.active && terminals.pasted,

@@ -1,6 +1,7 @@
 import { onScopeDispose, watch } from 'vue'
 import { chordMs, eventChords, isThirdLevel } from '../../shared/design/keys.ts'
 import { useAppCommands } from '../../shared/stores/app-commands.ts'
+import { useShells } from '../../shared/stores/shells.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
 import { takePaste } from '../files/paste.ts'
 
@@ -27,6 +28,11 @@ let typedAhead = ''
 export function useTyping(terminal: () => TerminalPresence): void {
   const commands = useAppCommands()
   const terminals = useTerminals()
+  const shells = useShells()
+  /** The terminal in which the last key was text. It stands in for the line of a program that sends no marks. */
+  let typingIn: string | undefined
+  const isMidLine = (): boolean =>
+    shells.prompts.has(terminals.activeId) ? terminals.isMidLine : typingIn === terminals.activeId
   let clicked: Node | undefined
   let typedAt = -Infinity
   /** The first key of a two-key shortcut, which is text after all if the second does not fit. */
@@ -49,13 +55,13 @@ export function useTyping(terminal: () => TerminalPresence): void {
 
     if (Object.hasOwn(editingKeys, key) && !hasModifier(event)) {
       const afterClick = !isNavigating && target.contains(clicked ?? null)
-      return isMidText || (afterClick && (terminals.isMidLine || inInstructions)) ? editingKeys[key] : undefined
+      return isMidText || (afterClick && (isMidLine() || inInstructions)) ? editingKeys[key] : undefined
     }
     if ([...key].length !== 1 || hasModifier(event)) return undefined
     if (isMidText) return key
     if (!isNavigating) {
       const pressesButton = key === ' ' && inInstructions && target.contains(clicked ?? null)
-      return neverFirst.includes(key) && !terminals.isMidLine && !pressesButton ? undefined : key
+      return neverFirst.includes(key) && !isMidLine() && !pressesButton ? undefined : key
     }
     // A select has its own type-ahead.
     if (target.matches('select')) return undefined
@@ -68,9 +74,15 @@ export function useTyping(terminal: () => TerminalPresence): void {
     return undefined
   }
 
+  function noteKey(event: KeyboardEvent): void {
+    if (event.key === 'Enter') typingIn = undefined
+    else if ([...event.key].length === 1) typingIn = hasModifier(event) ? undefined : terminals.activeId
+  }
+
   function onKey(event: KeyboardEvent): void {
     const target = event.target instanceof Element ? event.target : document.body
     if (target.closest('.xterm')) {
+      noteKey(event)
       terminals.isLeft = false
       typedAt = -Infinity
       return
@@ -83,6 +95,7 @@ export function useTyping(terminal: () => TerminalPresence): void {
     if (text === undefined) return
     event.preventDefault()
     event.stopImmediatePropagation()
+    noteKey(event)
     typedAt = event.timeStamp
     terminals.isLeft = false
     if (terminal() === 'unknown') typedAhead += text

@@ -42,6 +42,7 @@ test.runIf(hasDesktop)(
     await picture('shown')
     await page.getByRole('button', { name: 'New shell on this computer' }).click()
     await page.getByRole('tab', { name: /This computer/ }).waitFor()
+    await page.locator('.on-host .xterm :focus').waitFor({ state: 'attached' })
     await expect(call('suggest_command', { command: 'ls' })).rejects.toThrow('empty prompt')
 
     await app.relaunch()

@@ -63,7 +63,6 @@ test('a hint stands under the output, and its key types the correction without r
   await terminalShows(/deployments.apps "web" not found\s*root@/)
   await review('namespace')
 
-  await page.keyboard.insertText('half a line')
   await page.keyboard.press('ControlOrMeta+Shift+Y')
   await terminalShows(/# k get deploy web -o name -n shop\s*$/)
   expect(await rows().innerText()).not.toContain('deployment.apps/web')

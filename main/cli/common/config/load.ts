@@ -22,8 +22,11 @@ export interface ConfigFiles {
   folderOf(path: string): string
 }
 
+type PathFlags = Pick<FlagValues, 'text'>
+type PathEnvironment = Pick<Environment, 'variables' | 'homeFolder' | 'workingFolder' | 'pace'>
+
 /** Returns the kubeconfig paths from --kubeconfig or KUBECONFIG, or the default path. */
-export function configPaths(flags: FlagValues, environment: Environment, files: ConfigFiles): string[] {
+export function configPaths(flags: PathFlags, environment: PathEnvironment, files: ConfigFiles): string[] {
   const explicit = flags.text('kubeconfig')
   if (explicit) return [files.resolve(environment.workingFolder, explicit)]
   const listed = environment.variables.KUBECONFIG
@@ -37,8 +40,8 @@ export function configPaths(flags: FlagValues, environment: Environment, files: 
 
 /** Loads the kubeconfig files, skipping missing ones. A file given with --kubeconfig must exist. */
 export function loadConfigs(
-  flags: FlagValues,
-  environment: Environment,
+  flags: PathFlags,
+  environment: PathEnvironment,
   files: ConfigFiles,
   mustExist = true,
 ): ConfigFile[] {

@@ -87,6 +87,7 @@ export function withExams(
       return calls['lab.switch'](argument)
     },
     'terminal.write': (input) => inExam((exam) => exam.noteInput()).then(() => calls['terminal.write'](input)),
+    'terminal.enter': (input) => inExam((exam) => exam.noteInput()).then(() => calls['terminal.enter'](input)),
   }
   const routed = Object.fromEntries(
     Object.entries(duringExam as Handlers).map(([name, handler]) => [

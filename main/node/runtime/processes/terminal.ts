@@ -1,3 +1,4 @@
+import type { ShellKubeconfig } from '../../../../preload/contract/shell-place.ts'
 import type { Mark, Moment } from '../../../../preload/contract/terminal-marks.ts'
 import type { OpenFile, Reader } from './open-file.ts'
 import type { Signal } from './signals.ts'
@@ -11,6 +12,8 @@ const endOfFile = 0x04
 
 /** The offsets of `marks` count in the text as it was written, before CR was put in front of each LF. */
 type TerminalOutput = (bytes: Uint8Array, marks?: readonly Mark[]) => void
+
+export type KubeconfigReader = (variables: ReadonlyMap<string, string>, cwd: string) => ShellKubeconfig | undefined
 
 /**
  * A pseudo-terminal and its line discipline. Cooked mode has echo, line editing and signal keys. Raw mode has none of
@@ -39,6 +42,10 @@ export class Terminal {
   onCommandLine: ((text: string) => void) | undefined
   /** Called by a shell after it has run a command line. */
   onCommandLineEnd: ((status: number, cwd: string) => void) | undefined
+  /** The exported variables that its login took over from another shell. */
+  inherited: Readonly<Record<string, string>> = {}
+  /** Tells a shell, for its prompt's mark, what kubectl would find. */
+  kubeconfigOf: KubeconfigReader | undefined
   readonly file: OpenFile
   readonly #output: TerminalOutput
   readonly #signalGroup: (group: number, signal: Signal) => void

@@ -10,6 +10,7 @@ import type { Interpreter } from '../execution/interpreter.ts'
 import type { Invocation } from '../invocation.ts'
 import { warnsOfStoppedJobs } from '../builtins/job-builtins.ts'
 import { endOfInput, lineCancelled, LineEditor } from './line-editor.ts'
+import { placeOf } from './shell-place.ts'
 import { isIncomplete } from '../syntax/parse.ts'
 import { newlines } from '../execution/source.ts'
 import { readStartupFiles } from '../startup.ts'
@@ -46,7 +47,13 @@ export async function runInteractively(interpreter: Interpreter, invocation: Inv
     if (unread.length > 0) return unread.pop()!
     const text = await editor.readLine(prompt(context, state.get(pending === '' ? 'PS1' : 'PS2') ?? '$ ', state), {
       bracketedPaste: isModern,
-      mark: { type: 'prompt', shell, machine: context.stack.machine, isContinued: pending !== '' },
+      mark: {
+        type: 'prompt',
+        shell,
+        machine: context.stack.machine,
+        isContinued: pending !== '',
+        place: placeOf(interpreter),
+      },
       complete: (before) => complete(interpreter, pending + before),
       choices: { earlierLines: pending, offer: (line) => offerChoices(interpreter, line) },
       ...(state.flavour === 'bash' ? { edit: (line) => editCommandLine(interpreter, line) } : {}),

@@ -226,7 +226,8 @@ export class LineEditor {
     let failed = false
     for (;;) {
       const label = `(${failed ? 'failed ' : ''}${step < 0 ? 'reverse-' : ''}i-search)\`${visible(wanted)}': `
-      await this.#redraw(label, false)
+      const mark = this.#mark(false)
+      await this.#writer.redraw(label, this.#line, mark && { ...mark, isSearching: true })
       const key = await this.#keys.key(true)
       const command = key === undefined ? undefined : commandOf(key)
       if (command === 'reverse-search-history' || command === 'forward-search-history') {

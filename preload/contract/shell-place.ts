@@ -1,0 +1,19 @@
+/** What kubectl would take from its kubeconfig files. */
+export interface ShellKubeconfig {
+  /** Equal for shells that read the same files of one machine. */
+  readonly source: string
+  /** Virtual ms. Of two shells with one source, the later reading is true for both. */
+  readonly readAt: number
+  readonly contexts: readonly string[]
+  /** Absent if the current context is not set, or does not exist. */
+  readonly current?: { readonly context: string; readonly namespace: string }
+}
+
+/** What decides the meaning of a command at a prompt. */
+export interface ShellPlace {
+  readonly directory: string
+  /** What the shell has exported since it started. */
+  readonly variables: Readonly<Record<string, string>>
+  /** Absent if the files have no context, or cannot be read. */
+  readonly kubeconfig?: ShellKubeconfig | undefined
+}
