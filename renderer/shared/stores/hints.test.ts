@@ -61,6 +61,6 @@ test("a correction goes to a node, never to the user's own shell, and without En
   const call = vi.spyOn(bridge(), 'call')
   await hints.typeCorrection()
   const writes = call.mock.calls.filter(([name]) => name === 'terminal.enter').map(([, argument]) => argument)
-  expect(writes).toMatchObject([{ text: 'kubectl get po', runs: false, machine: 'controlplane' }])
+  expect(writes).toMatchObject([{ text: 'kubectl get po', runs: false }])
   expect(terminals.activeId).not.toBe(own?.id)
 })

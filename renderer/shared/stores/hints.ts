@@ -24,11 +24,11 @@ export const useHints = defineStore('hints', () => {
     return hint?.id === dismissed.value?.id && hint?.text === dismissed.value?.text ? undefined : hint
   })
 
-  /** Types the correction on the machine of the mistake. The user presses Enter. */
+  /** Types the correction where the last line ran, which may be on another machine. The user presses Enter. */
   async function typeCorrection(): Promise<void> {
-    const { correction, machine } = current.value ?? {}
-    if (!correction || machine === undefined || /\p{Cc}/u.test(correction)) return
-    await terminals.type(correction, { machine, activeId: terminals.lastLine?.id ?? terminals.activeId })
+    const correction = current.value?.correction
+    if (!correction || /\p{Cc}/u.test(correction)) return
+    await terminals.type(correction, { activeId: terminals.lastLine?.id ?? terminals.activeId })
   }
 
   return {

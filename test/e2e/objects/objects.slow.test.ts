@@ -9,6 +9,7 @@ import { testThatNeeds } from '../../support/test-that-needs.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { expectAccessible } from '../support/accessibility.ts'
 import { launchBrowser } from '../support/browser.ts'
+import { showAllNamespaces } from './inspector-page.ts'
 import { startLab, type LabProcess } from '../support/lab-process.ts'
 
 const test = testThatNeeds('control-shortcuts')
@@ -166,6 +167,8 @@ test('filters by namespaces and labels, and acts on the visible selection only',
   }
   const matching = async (selector: string) => (await api(`/api/v1/configmaps?labelSelector=${selector}`)).items
   await go('objects/configmaps')
+  await see('kubectl get configmaps -n default')
+  await showAllNamespaces(page)
   await replaceText(field('Label selector'), 'set in (a')
   await see('The label selector is not valid')
   await page.keyboard.type(',b)')

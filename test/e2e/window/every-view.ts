@@ -1,5 +1,6 @@
 import type { Page } from 'playwright-core'
 import { viewDeclarations } from '../../../preload/contract/views.ts'
+import { showAllNamespaces } from '../objects/inspector-page.ts'
 import { settled, shownParts } from '../support/settled.ts'
 
 export interface Screen {
@@ -61,6 +62,7 @@ export async function visitEveryView(
   for (const route of routes) await go(route).then(() => record(route))
   for (const [resource, name] of objects) {
     await go(`objects/${resource}`)
+    await showAllNamespaces(page)
     await record(resource)
     await main.locator('[role=rowgroup] [role=row]', { hasText: name }).first().click()
     await record(`${resource} ${name}`)

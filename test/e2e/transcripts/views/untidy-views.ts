@@ -1,4 +1,5 @@
 import { viewDeclarations } from '../../../../preload/contract/views.ts'
+import { showAllNamespaces } from '../../objects/inspector-page.ts'
 import { examples } from './examples.ts'
 import { readStages } from './walks.ts'
 import {
@@ -118,6 +119,7 @@ export function untidyViews(): void {
       for (const [resource, names] of Object.entries(resources)) {
         await go(`objects/${resource}`)
         await page.locator('main').getByText(` get ${resource}`).waitFor()
+        await showAllNamespaces(page)
         await page.locator('[aria-label="Search in this table"]').fill(crowded.test(resource) ? names[0]! : '')
         await reader.read(resource, 'main [role=grid]')
         for (const name of names) {

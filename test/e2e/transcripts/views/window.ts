@@ -4,6 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { until } from '../../../support/until.ts'
 import { launchBrowser } from '../../support/browser.ts'
 import type { LabProcess } from '../../support/lab-process.ts'
+import { showAllNamespaces } from '../../objects/inspector-page.ts'
 import { quietFor, watchPage } from './quiet-page.ts'
 import { ViewReader } from './view-reader.ts'
 
@@ -77,6 +78,7 @@ export async function runCommand(title: string): Promise<void> {
 export async function inspect(resource: string, name: string): Promise<void> {
   await go(`objects/${resource}`)
   await page.locator('main').getByText(` get ${resource}`).waitFor()
+  await showAllNamespaces(page)
   await click('main [role=rowgroup] [role=row]', new RegExp(name))
 }
 
