@@ -98,6 +98,7 @@ const declared = {
   'terminal.close': { title: 'Close the terminal' },
   'terminal.toggle': { title: 'Show or hide the terminal', keys: ['mod+j', 'mod+`'], macKeys: ['mod+shift+j'] },
   'terminal.dock': { title: 'Dock the terminal below or beside the picture' },
+  'terminal.automatic': { title: 'Size and place the terminal automatically' },
   'terminal.maximise': { title: 'Maximise or restore the terminal', keys: ['mod+shift+Enter'] },
   'terminal.leave': { title: 'Leave or enter the terminal', keys: ['mod+shift+j'], macKeys: ['mod+j'] },
   'terminal.focus': keyOnly('Focus the terminal', '`'),
@@ -229,7 +230,7 @@ export const menus: Readonly<Record<string, readonly (readonly CommandId[])[]>> 
   Terminal: [
     ['terminal.new', 'terminal.newShell', 'terminal.split', 'terminal.close'],
     ['terminal.find', 'terminal.links', 'terminal.clear', 'terminal.explain'],
-    ['terminal.toggle', 'terminal.dock', 'terminal.maximise', 'terminal.leave'],
+    ['terminal.toggle', 'terminal.dock', 'terminal.automatic', 'terminal.maximise', 'terminal.leave'],
   ],
   Help: [['go.manual', 'help.fields', 'help.keys'], ['help.selfTest', 'help.diagnostics', 'help.log'], ['help.about']],
 }

@@ -6,6 +6,8 @@ const props = defineProps<{ label: string; side: 'left' | 'right' | 'bottom'; mi
 const size = defineModel<number>({ required: true })
 const dragging = ref(false)
 
+/** A click moves the pointer a little, and must not count as a chosen size. */
+const dragMinPx = 3
 const growKeys = { left: 'ArrowRight', right: 'ArrowLeft', bottom: 'ArrowUp' }
 const shrinkKeys = { left: 'ArrowLeft', right: 'ArrowRight', bottom: 'ArrowDown' }
 /** The pointer coordinate, signed so that it increases as the panel grows. */
@@ -19,8 +21,10 @@ function start(event: PointerEvent): void {
   const target = event.currentTarget as HTMLElement
   target.setPointerCapture(event.pointerId)
   dragging.value = true
+  let hasMoved = false
   const move = (moved: PointerEvent): void => {
-    size.value = clamp(before + positionOf(moved) - from)
+    hasMoved ||= Math.abs(positionOf(moved) - from) >= dragMinPx
+    if (hasMoved) size.value = clamp(before + positionOf(moved) - from)
   }
   const stop = (): void => {
     dragging.value = false

@@ -80,6 +80,17 @@ export const useSettings = defineStore('settings', () => {
   }
   const [terminal, traffic] = [overridable('terminalOpen'), overridable('trafficOpen')]
 
+  /** Undefined until the user docks the terminal. */
+  const terminalBeside = computed({
+    get: () => {
+      const chosen = all.value.layout?.['terminalBeside']
+      return typeof chosen === 'boolean' ? chosen : undefined
+    },
+    set: (next) => set({ layout: { terminalBeside: next ?? null } }),
+  })
+  // 0 until the user drags them.
+  const [terminalHeight, terminalWidth] = [layout<number>('terminalHeight', 0), layout<number>('terminalWidth', 0)]
+
   return {
     all,
     loaded: computed(() => saved.value !== undefined),
@@ -97,10 +108,17 @@ export const useSettings = defineStore('settings', () => {
     closeTrafficTemporarily: () => traffic.override(false),
     /** Empty until one is chosen. */
     mapPicture: layout<string>('mapPicture', ''),
-    terminalBeside: layout<boolean>('terminalBeside', false),
-    // 0 until the user drags them.
-    terminalHeight: layout<number>('terminalHeight', 0),
-    terminalWidth: layout<number>('terminalWidth', 0),
+    terminalBeside,
+    terminalHeight,
+    terminalWidth,
+    /** The user has chosen the terminal's size or place. */
+    isTerminalArranged: computed(
+      () => terminalBeside.value !== undefined || terminalHeight.value > 0 || terminalWidth.value > 0,
+    ),
+    resetTerminalLayout(): void {
+      terminalBeside.value = undefined
+      terminalHeight.value = terminalWidth.value = 0
+    },
   }
 })
 

@@ -47,8 +47,6 @@ export const useTerminals = defineStore('terminals', () => {
   const isLeft = ref(false)
   /** The sessions in which an editor or a pager has the screen. */
   const fullScreen = ref(new Set<string>())
-  /** The height that the active screen needs, in px. The dock grows to give it. */
-  const neededHeight = ref(0)
   let size = { columns: 100, rows: 14 }
   watchEffect(() => saveLayout({ tabOf: tabOf.value, activeId: activeId.value }))
 
@@ -215,7 +213,6 @@ export const useTerminals = defineStore('terminals', () => {
     kubeconfig,
     exited,
     fullScreen,
-    neededHeight,
     isEditing: computed(() => activeTab.value?.panes.some(({ id }) => fullScreen.value.has(id)) ?? false),
     /** Types a line that the user did not ask for. It leaves the focus alone, so that no stray Enter runs the line. */
     suggest: (line: string, staysInActive: boolean): Promise<EnteredCommand> => {
@@ -226,11 +223,6 @@ export const useTerminals = defineStore('terminals', () => {
     focusRequests,
     focus,
     isShown: computed(() => settings.terminalOpen && !isYielding.value),
-    toggleDock: (): void => {
-      settings.terminalBeside = !settings.terminalBeside
-      setMaximised(false)
-      focus()
-    },
     isLeft,
     /** Whether the active terminal's prompt has text that has not been entered. */
     isMidLine: computed(() => Boolean(shells.prompts.get(activeId.value)?.line?.text)),

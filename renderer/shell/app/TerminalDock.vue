@@ -5,47 +5,36 @@ import { onResize } from '../../shared/design/on-resize.ts'
 import Splitter from '../../shared/design/Splitter.vue'
 import { lazyView } from '../../shared/design/view-content.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
-import { usePanel } from '../../shared/stores/panel.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
-import { useSubject } from '../../shared/stores/subject.ts'
-import { useTerminals } from '../../shared/stores/terminals.ts'
+import { heightMinPx } from '../terminal/room/sizes.ts'
+import { useTerminalRoom } from '../terminal/room/store.ts'
 import type { TerminalPlace } from './arrangement.ts'
 
 const TerminalPanel = lazyView(() => import('../terminal/TerminalPanel.vue'))
 
 const props = defineProps<{ place: TerminalPlace; width: number }>()
 const lesson = useLesson()
-const panel = usePanel()
+const room = useTerminalRoom()
 const settings = useSettings()
-const subject = useSubject()
-const terminals = useTerminals()
 
-/** The inspector narrows a dashboard's picture, so the terminal makes up for the line that lists the component's work. */
-const yieldedPx = computed(() => (subject.component && panel.shown === 'inspector' && !lesson.state ? 28 : 0))
-/** Until the user drags it, it has a fifth of the window, and more where the work is typing. */
-const height = computed(() => {
-  const [leastPx, share] = lesson.isPractising && lesson.presentation.needsTyping ? [228, 0.29] : [140, 0.195]
-  return settings.terminalHeight || Math.max(leastPx, Math.round(innerHeight * share)) - yieldedPx.value
-})
 const size = computed(() => {
   if (props.place === 'beside') return { width: `${props.width}px` }
   if (props.place !== 'below') return undefined
-  // An editor or a pager gets about 20 lines while it is open. The panel's content may need more than either height.
-  return {
-    minHeight: terminals.isEditing
-      ? `min(${Math.max(height.value, 420)}px, 62vh)`
-      : `clamp(96px, 100vh - 344px, ${height.value}px)`,
-  }
+  // The screens keep their height, so a hint or a notice makes the dock higher.
+  return { minHeight: `${room.height}px`, '--screens-height': `${room.screenHeight}px` }
 })
-/** A drag starts where the edge stands. */
+/** A drag starts where the edge stands, also if a lesson's picture has left the screens more than they asked for. */
 const root = useTemplateRef('root')
-const grownHeight = ref(0)
+const sparePx = ref(0)
 onResize(
   () => [root.value],
-  () => (grownHeight.value = root.value?.offsetHeight ?? 0),
+  () => {
+    const screens = root.value?.querySelector<HTMLElement>('.screens')
+    sparePx.value = Math.max(0, (screens?.offsetHeight ?? 0) - room.screenHeight)
+  },
 )
 function resize(next: number): void {
-  grownHeight.value = 0
+  sparePx.value = 0
   settings.terminalHeight = next
 }
 </script>
@@ -54,12 +43,13 @@ function resize(next: number): void {
   <section v-show="place !== 'away'" ref="root" class="terminal" :style="size" aria-label="Terminal">
     <Splitter
       v-if="place === 'below'"
-      :model-value="Math.max(height, grownHeight)"
+      :model-value="room.height + sparePx"
       label="Height of the terminal"
       side="bottom"
-      :min="96"
+      :min="heightMinPx"
       :max="640"
       @update:model-value="resize"
+      @dblclick="settings.terminalHeight = 0"
     />
     <Splitter
       v-else-if="place === 'beside'"
@@ -69,6 +59,7 @@ function resize(next: number): void {
       :min="360"
       :max="1400"
       @update:model-value="settings.terminalWidth = $event"
+      @dblclick="settings.terminalWidth = 0"
     />
     <TerminalPanel v-if="lesson.terminalAllowed" :inert="lesson.isClosing" />
     <EmptyState v-else-if="place === 'maximised'" title="Setting up the cluster" busy />

@@ -231,6 +231,9 @@ main:has(> .present-notice) {
   width: auto;
   max-width: none;
 }
+.below.filled.terminal-beside > .window-panel {
+  grid-area: picture;
+}
 /* An object's picture takes the height that it draws, and the terminal the rest. */
 .snug:has(.object-picture.full:not(.stretches), .files-picture) {
   grid-template-rows: minmax(0, max-content) auto minmax(min-content, 1fr);

@@ -1,12 +1,14 @@
 import { expect, test } from 'vitest'
-import { besideWidth, terminalPlace } from './arrangement.ts'
+import { terminalPlace } from './arrangement.ts'
 
-const laptop = { isShown: true, isMaximised: false, isBeside: true, width: besideWidth(13), room: 1366 - 100 }
+const laptop = { isShown: true, isMaximised: false, isBeside: true, isFilled: false, width: 688, room: 1366 - 100 }
 
 test.each([
   [{}, 'beside'],
   [{ room: laptop.room - 360 }, 'below'],
-  [{ width: besideWidth(20) }, 'below'],
+  [{ width: 1008 }, 'below'],
+  [{ isFilled: true }, 'below'],
+  [{ isFilled: true, room: 1920 - 100 }, 'beside'],
   [{ isBeside: false }, 'below'],
   [{ isMaximised: true }, 'maximised'],
   [{ isShown: false, isMaximised: true }, 'away'],

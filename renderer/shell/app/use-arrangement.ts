@@ -1,5 +1,6 @@
-import { computed, ref, type ComputedRef, type Ref } from 'vue'
+import { computed, ref, watchEffect, type ComputedRef, type Ref } from 'vue'
 import { onResize } from '../../shared/design/on-resize.ts'
+import { onlyWhen, provideCommands } from '../../shared/stores/app-commands.ts'
 import { useCards } from '../../shared/stores/cards.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
@@ -8,7 +9,11 @@ import { isPresenting } from '../../shared/stores/presenting.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
-import { besideWidth, terminalPlace, type TerminalPlace } from './arrangement.ts'
+import { noClaim } from '../terminal/room/claim.ts'
+import { isWide, terminalWidth, type WidthInput } from '../terminal/room/sizes.ts'
+import { useTerminalRoom } from '../terminal/room/store.ts'
+import { useTurnToPicture } from '../terminal/room/turn-to-picture.ts'
+import { terminalPlace, type TerminalPlace } from './arrangement.ts'
 import { isOffered } from '../../shared/bridge/availability.ts'
 
 export interface Arrangement {
@@ -31,7 +36,9 @@ export function useArrangement(room: Readonly<Ref<HTMLElement | null>>): Arrange
   const navigation = useNavigation()
   const settings = useSettings()
   const terminals = useTerminals()
+  const terminalRoom = useTerminalRoom()
   const toasts = useToasts()
+  useTurnToPicture()
   const roomWidth = ref(Infinity)
   onResize(
     () => [room.value],
@@ -41,31 +48,49 @@ export function useArrangement(room: Readonly<Ref<HTMLElement | null>>): Arrange
   const hasTerminal = computed(() => settings.terminalOpen && lab.state !== undefined && isOffered('terminal.open'))
   /** The view then shows how to recover, which the terminal must not cover. */
   const isLabDown = computed(() => !lab.connected || lab.state?.phase === 'failed' || lab.state?.phase === 'stopped')
-  const terminalWidth = computed(() => settings.terminalWidth || besideWidth(settings.terminalFontSize))
+  const isGuided = computed(() => Boolean(lesson.state ?? cards.round))
+  const widths = computed((): WidthInput => ({
+    windowWidth: terminalRoom.windowWidth - (isGuided.value ? settings.lessonWidth : 0),
+    room: roomWidth.value,
+    fontSize: settings.terminalFontSize,
+    dragged: settings.terminalWidth,
+  }))
+  const prefersBeside = computed(() => settings.terminalBeside ?? isWide(widths.value))
+  watchEffect(() => (terminalRoom.prefersBeside = prefersBeside.value))
   const place = computed(() =>
     terminalPlace({
       isShown: hasTerminal.value && terminals.isShown,
       isMaximised: terminals.maximised && !isLabDown.value,
-      isBeside: settings.terminalBeside && !navigation.filled && !isPresenting.value,
-      width: terminalWidth.value,
+      isBeside: prefersBeside.value && !isPresenting.value,
+      isFilled: navigation.filled !== undefined,
+      width: terminalWidth(widths.value, noClaim),
       room: roomWidth.value,
     }),
   )
-  terminals.$onAction(({ name, after }) =>
-    after(() => {
-      if (name === 'toggleDock' && settings.terminalBeside && place.value === 'below')
-        toasts.note(
-          'No room beside the picture',
-          'The terminal moves there when the panel is closed, or the window is wider.',
-        )
+
+  function toggleDock(): void {
+    settings.terminalBeside = !prefersBeside.value
+    terminals.setMaximised(false)
+    terminals.focus()
+    if (prefersBeside.value && place.value === 'below')
+      toasts.note(
+        'No room beside the picture',
+        'The terminal moves there when the panel is closed, or the window is wider.',
+      )
+  }
+  provideCommands(
+    onlyWhen(() => isOffered('terminal.open'), {
+      'terminal.dock': { run: toggleDock },
+      'terminal.automatic': { when: () => settings.isTerminalArranged, run: settings.resetTerminalLayout },
     }),
   )
+
   return {
     hasTerminal,
     terminalPlace: place,
-    terminalWidth,
+    terminalWidth: computed(() => terminalWidth(widths.value, terminalRoom.claim)),
     isFilled: computed(() => navigation.filled !== undefined && place.value !== 'maximised'),
-    isGuided: computed(() => Boolean(lesson.state ?? cards.round)),
+    isGuided,
     isSnug: computed(() => lesson.isPractising && place.value === 'below' && !settings.terminalHeight),
   }
 }

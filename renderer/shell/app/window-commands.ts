@@ -171,7 +171,6 @@ function terminalCommands(): CommandHandlers {
     'terminal.new': { run: () => terminals.openAndFocus(defaultTarget) },
     'terminal.newShell': { run: () => terminals.openAndFocus({ kind: 'shell' }) },
     'terminal.toggle': { run: () => (terminals.isShown ? (settings.terminalOpen = false) : terminals.focus()) },
-    'terminal.dock': { run: terminals.toggleDock },
     'terminal.maximise': { run: () => terminals.setMaximised(!terminals.maximised) },
     'terminal.leave': { run: leaveOrEnterTerminal },
     'terminal.focus': { run: terminals.focus },

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { Ellipsis, Laptop, Minimize2, Plus, SquareTerminal, X } from '@lucide/vue'
-import { computed, defineAsyncComponent, nextTick, onMounted, useTemplateRef, watch } from 'vue'
+import { computed, defineAsyncComponent, nextTick, onMounted, ref, useTemplateRef, watch } from 'vue'
 import ActionMenu from '../../shared/design/ActionMenu.vue'
 import { commandKeyText } from '../../shared/design/keys.ts'
+import { onResize } from '../../shared/design/on-resize.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
 import { defaultTarget, isHost, labelOf, useTerminals, type TerminalTab } from '../../shared/stores/terminals.ts'
@@ -11,6 +12,8 @@ import { useTime } from '../../shared/stores/time.ts'
 import { hostHas, whyMissing } from '../../shared/bridge/host.ts'
 import { commandAction } from '../menu/command-action.ts'
 import KubeconfigMenus from './KubeconfigMenus.vue'
+import HeldHeight from './room/HeldHeight.vue'
+import { useTerminalRoom } from './room/store.ts'
 import TerminalHint from './TerminalHint.vue'
 import TerminalPanes from './TerminalPanes.vue'
 
@@ -22,6 +25,7 @@ const CloseDialog = defineAsyncComponent(() => import('./CloseDialog.vue'))
 const props = defineProps<{ exam?: boolean }>()
 const terminals = useTerminals()
 const settings = useSettings()
+const room = useTerminalRoom()
 const lab = useLab()
 const time = useTime()
 const list = useTemplateRef('list')
@@ -45,13 +49,28 @@ const status = computed(() => {
 const menu = computed(() => [
   [
     ...(terminals.maximised ? [] : [commandAction('terminal.maximise', 'Maximise the terminal')]),
-    commandAction('terminal.dock', `Dock the terminal ${settings.terminalBeside ? 'below' : 'beside'} the picture`),
+    commandAction('terminal.dock', `Dock the terminal ${room.prefersBeside ? 'below' : 'beside'} the picture`),
+    ...(settings.isTerminalArranged ? [commandAction('terminal.automatic')] : []),
     commandAction('terminal.toggle', 'Hide the terminal'),
+    commandAction('terminal.leave'),
   ],
   (['terminal.split', 'terminal.find', 'terminal.clear'] as const).map((id) => commandAction(id)),
 ])
 const maximiseKeys = commandKeyText('terminal.maximise')
 const leaveKeys = commandKeyText('terminal.leave')
+
+/** Tab does not lead out of a terminal. Whoever came in with it, or tries it on an empty line, is told what does. */
+const seeksWayOut = ref(false)
+function watchForTab({ key, shiftKey }: KeyboardEvent): void {
+  if (key === 'Tab') seeksWayOut.value ||= shiftKey || !terminals.isMidLine
+  else if (key === 'Enter' || key.length === 1) seeksWayOut.value = false
+}
+
+function showActiveTab(): void {
+  list.value?.querySelector('[aria-selected=true]')?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
+}
+watch(() => terminals.activeTab, showActiveTab, { flush: 'post' })
+onResize(() => [list.value], showActiveTab)
 
 function closeTab(tab: TerminalTab): void {
   void terminals.requestClose(tab.panes.map(({ id }) => id))
@@ -70,7 +89,13 @@ function move(by: number): void {
 <template>
   <div class="panel">
     <div class="tabs">
-      <div ref="list" role="tablist" aria-label="Terminals" class="list">
+      <div
+        ref="list"
+        role="tablist"
+        aria-label="Terminals"
+        class="list"
+        @wheel.passive="list?.scrollBy($event.deltaY, 0)"
+      >
         <button
           v-for="tab in terminals.tabs"
           :key="tab.id"
@@ -118,9 +143,11 @@ function move(by: number): void {
       <span class="kind" :class="{ warning: status.warning }" role="status" :title="status.text">{{
         status.text
       }}</span>
-      <span v-if="!exam" class="leave second" :title="`${leaveKeys} moves the focus out of the terminal and back`"
-        ><kbd>{{ leaveKeys }}</kbd> <span class="out">to unfocus</span><span class="in">to focus</span></span
-      >
+      <span v-if="!exam" class="leave second" aria-live="polite">
+        <template v-if="seeksWayOut"
+          ><kbd>{{ leaveKeys }}</kbd> leaves the terminal</template
+        >
+      </span>
       <KubeconfigMenus v-if="!exam" />
       <button
         v-if="!exam && terminals.maximised"
@@ -142,14 +169,19 @@ function move(by: number): void {
       </ActionMenu>
     </div>
     <MissingImageNotice v-if="!exam && !lab.isStarting" />
-    <div class="screens" :style="{ '--needed': `${terminals.neededHeight}px` }">
+    <div
+      class="screens"
+      @focusin="seeksWayOut = terminals.isLeft"
+      @focusout="seeksWayOut = false"
+      @keydown.capture="watchForTab"
+    >
       <TerminalPanes v-for="tab in terminals.tabs" v-show="tab === terminals.activeTab" :key="tab.id" :tab="tab" />
       <p v-if="terminals.sessions.length === 0" class="second none">
         No terminal is open.
         <button class="button" @click="terminals.openAndFocus(defaultTarget)">Open a terminal</button>
       </p>
     </div>
-    <TerminalHint v-if="!exam" />
+    <HeldHeight v-if="!exam" class="hints"><TerminalHint /></HeldHeight>
     <CloseDialog v-if="terminals.closing" v-bind="terminals.closing" />
   </div>
 </template>
@@ -171,8 +203,8 @@ function move(by: number): void {
 }
 .list {
   display: flex;
-  flex: none;
-  max-width: 45%;
+  flex: 0 1 auto;
+  min-width: 0;
   overflow: auto hidden;
   scrollbar-width: none;
 }
@@ -213,17 +245,10 @@ function move(by: number): void {
 }
 .leave {
   flex: none;
-  margin-right: var(--space-1);
   white-space: nowrap;
 }
-.leave span {
-  display: inline-block;
-  min-width: 5.2em;
-  margin-left: 2px;
-}
-.panel:has(.xterm:focus-within) .in,
-.panel:not(:has(.xterm:focus-within)) .out {
-  display: none;
+.leave:has(kbd) {
+  margin-right: var(--space-2);
 }
 /* The buttons for the last command shorten before the tabs do. */
 .tabs > :deep(.button) {
@@ -255,11 +280,6 @@ function move(by: number): void {
     visibility: hidden;
   }
 }
-@container terminal-bar (width < 720px) {
-  .leave {
-    display: none;
-  }
-}
 .warning,
 .warning:hover {
   color: var(--warning);
@@ -270,8 +290,10 @@ function move(by: number): void {
 .screens {
   position: relative;
   flex: 1;
-  /* With a screen's padding. */
-  min-height: calc(var(--needed) + 6px);
+  min-height: var(--screens-height, 0);
+}
+.hints {
+  flex: none;
 }
 .none {
   padding: var(--space-3) var(--space-4);

@@ -26,8 +26,8 @@ import { SpanIndex } from './links/span-index.ts'
 import LineHelp from './line/LineHelp.vue'
 import TerminalLinks from './links/TerminalLinks.vue'
 import { MarkedWriter } from './marked-writer.ts'
-import { useNeededHeight } from './needed-height.ts'
 import PinnedLines from './PinnedLines.vue'
+import { useFitAnswers } from './room/fit-answers.ts'
 import TerminalMenu from './TerminalMenu.vue'
 import TerminalSearch from './TerminalSearch.vue'
 import { terminalTheme } from './theme.ts'
@@ -76,7 +76,7 @@ useConnection(terminal, writer, blocks, props.session)
 useTerminalKeys(terminal)
 useWebLinks(terminal)
 const commandStart = computed(() => blocks.last.value?.line)
-useNeededHeight(terminal, props.session.id, commandStart)
+useFitAnswers(terminal, writer, blocks, props.session.id)
 const isExam = Boolean(useLesson().state?.exam)
 if (!isExam) useCommandLinks(terminal)
 const hasMarks = !isExam && props.session.target.kind === 'node'

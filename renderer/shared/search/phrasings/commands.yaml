@@ -177,6 +177,9 @@ terminal.toggle: hide the terminal, show the terminal, where is the terminal, br
 terminal.dock: move the terminal, terminal on the right, terminal at the bottom, put the console on the side,
   change the layout, vertical terminal, reposition the terminal, terminal next to the map, rearrange panels, dock right,
   dock bottom, horizontal terminal
+terminal.automatic: reset the terminal's size, default terminal layout, terminal no longer grows, undo my drag,
+  let the terminal fit its output, automatic terminal height, forget the terminal's position, reset the layout,
+  terminal stays small, auto resize the console, original terminal size, grow with the output
 terminal.maximise: bigger terminal, full screen terminal, enlarge the console, maximize the terminal, only the terminal,
   terminal is too small, expand the terminal, shrink the terminal back, more room to type, terminal fills the window,
   large console, restore the terminal's size
