@@ -1,6 +1,6 @@
 import type { Span, SpanMeaning } from '../../../preload/contract/terminal-marks.ts'
 import { escapeTerminal } from '../../kernel/terminal-text.ts'
-import type { Printed } from './marks/printed.ts'
+import { toned, type Printed } from './marks/printed.ts'
 
 /** What a whole cell means, or the spans of its parts. */
 export type CellMeaning = SpanMeaning | readonly Span[] | undefined
@@ -29,6 +29,11 @@ export class TabWriter {
     this.#meanings.push(meanings)
   }
 
+  /** A row of headings that need no description. */
+  headings(cells: readonly string[]): void {
+    this.row(cells, () => cells.map(() => toned('muted')))
+  }
+
   /** Returns the buffered rows as aligned, newline-terminated lines, and clears the buffer. */
   flush(): string {
     return this.print()[0]
@@ -44,6 +49,12 @@ export class TabWriter {
   }
 }
 
+/** The spans of a cell that starts at `at`. */
+export function cellSpansAt(at: number, cell: string, meaning: CellMeaning): Span[] {
+  if (!meaning || cell === '' || cell.includes('\n')) return []
+  return 'type' in meaning ? [[at, cell.length, meaning]] : meaning.map((part) => [at + part[0], part[1], part[2]])
+}
+
 /** Places the meanings of cells. `padded` holds each cell of `lines` with what follows it, up to the line break. */
 export function cellSpans(
   lines: Lines,
@@ -56,10 +67,7 @@ export function cellSpans(
     const meanings = meaningsOf(index)
     cells.forEach((cell, column) => {
       const meaning = meanings?.[column]
-      if (meaning && cell !== '' && !cell.includes('\n')) {
-        if ('type' in meaning) spans.push([at, cell.length, meaning])
-        else for (const part of meaning) spans.push([at + part[0], part[1], part[2]])
-      }
+      if (meaning) spans.push(...cellSpansAt(at, cell, meaning))
       at += padded[index]![column]!.length
     })
     at++

@@ -4,6 +4,10 @@ import { withSource } from './release/manifests.ts'
 import { formatTime, layouts } from './time.ts'
 import { asJson, toYaml } from './values.ts'
 import { escapeControls } from '../../kernel/terminal-text.ts'
+import type { SpanMeaning } from '../../../preload/contract/terminal-marks.ts'
+import { releaseMark } from '../../api/kinds/status-words.ts'
+import { joined, toned, type Printed } from '../common/marks/printed.ts'
+import { cellSpans, type CellMeaning } from '../common/tab-writer.ts'
 
 export const outputFlag = text('output', 'output format: table, json or yaml', {
   short: 'o',
@@ -11,19 +15,37 @@ export const outputFlag = text('output', 'output format: table, json or yaml', {
   ...oneOf('table', 'json', 'yaml'),
 })
 
+interface TableOptions {
+  readonly widthMax?: number
+  readonly hasHeadings?: boolean
+  /** What the cells mean, by the index of their column. */
+  readonly meanings?: Readonly<Record<number, (cell: string) => CellMeaning>>
+}
+
+export const statusMeaning = (status: string): SpanMeaning => toned(releaseMark(status))
+
 /** Formats a table as Helm does: every cell is padded, and cells are separated by tabs. */
-export function table(rows: readonly (readonly string[])[], widthMax = Infinity): string {
+export function table(
+  rows: readonly (readonly string[])[],
+  { widthMax = Infinity, hasHeadings = true, meanings = {} }: TableOptions = {},
+): Printed {
   const cells = rows.map((row) =>
     row.map(escapeControls).map((cell) => (cell.length > widthMax ? `${cell.slice(0, widthMax - 3)}...` : cell)),
   )
   const widths = cells[0]!.map((_, column) => cells.reduce((most, row) => Math.max(most, row[column]!.length), 0))
-  return cells.map((row) => `${row.map((cell, column) => cell.padEnd(widths[column]!)).join('\t')}\n`).join('')
+  const padded = cells.map((row) =>
+    row.map((cell, column) => cell.padEnd(widths[column]!) + (column < row.length - 1 ? '\t' : '')),
+  )
+  const meaningsOf = (line: number): CellMeaning[] =>
+    cells[line]!.map((cell, column) => (line === 0 && hasHeadings ? toned('muted') : meanings[column]?.(cell)))
+  return [padded.map((row) => `${row.join('')}\n`).join(''), () => cellSpans(cells, padded, meaningsOf)]
 }
 
 /** Prints `data` for -o json or yaml, and the result of `asText` otherwise. */
-export function printAs({ flags, streams }: Helm, data: unknown, asText: () => string): void {
+export function printAs({ flags, streams }: Helm, data: unknown, asText: () => Printed | string): void {
   const format = flags.text('output')
-  streams.out(format === 'json' ? `${JSON.stringify(asJson(data))}\n` : format === 'yaml' ? toYaml(data) : asText())
+  const printed = format === 'json' ? `${JSON.stringify(asJson(data))}\n` : format === 'yaml' ? toYaml(data) : asText()
+  streams.out(...joined([printed]))
 }
 
 export function timeText(timestamp: string | undefined, layout: string = layouts.ansic): string {

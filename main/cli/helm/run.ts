@@ -15,6 +15,7 @@ import type { HelmMachine } from './machine.ts'
 import { manual, refusal } from './unsimulated.ts'
 import { connectionFiles } from '../common/connection/connection-files.ts'
 import { withMistake, wrongArguments } from '../common/mistake.ts'
+import { labelled } from '../common/marks/labelled.ts'
 
 export interface HelmHost {
   readonly streams: Streams
@@ -37,7 +38,7 @@ export async function runHelm(argv: readonly string[], host: HelmHost): Promise<
     streams.failed?.(error)
     const refused = refusalIn(error)
     if (refused) notSimulated(streams, refused.feature, refused.instead, refused)
-    else streams.err(`Error: ${errorText(error)}\n`)
+    else streams.err(...labelled(`Error: ${errorText(error)}\n`))
     return 1
   }
 }

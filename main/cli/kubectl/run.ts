@@ -18,6 +18,7 @@ import { flagsIn } from './release-flags.ts'
 import { kubectlBehaviours } from '../common/kubectl-behaviours.ts'
 import { connectionFiles } from '../common/connection/connection-files.ts'
 import { withMistake, missingFlag } from '../common/mistake.ts'
+import { labelled } from '../common/marks/labelled.ts'
 
 /** Runs one kubectl command line and returns its exit code. All I/O dependencies are passed in. */
 export async function runKubectl(
@@ -181,7 +182,7 @@ function find(root: Command, argv: readonly string[]): { command: Command; path:
 }
 
 function report(error: unknown, streams: Streams): number {
-  const line = (text: string): void => streams.err(text.endsWith('\n') ? text : `${text}\n`)
+  const line = (text: string): void => streams.err(...labelled(text.endsWith('\n') ? text : `${text}\n`))
   const refusal = refusalIn(error)
   if (refusal) {
     notSimulated(streams, refusal.feature, refusal.instead, refusal)
@@ -200,7 +201,7 @@ function report(error: unknown, streams: Streams): number {
     return error.exitCode
   }
   // A validation message keeps its own last line break.
-  if (error instanceof StatusError && error.reason === 'Invalid') streams.err(`${errorText(error)}\n`)
+  if (error instanceof StatusError && error.reason === 'Invalid') streams.err(...labelled(`${errorText(error)}\n`))
   else if (error instanceof StatusError || error instanceof ConnectionError) line(errorText(error))
   else line(`error: ${errorText(error)}`)
   return 1

@@ -4,6 +4,7 @@ import { formatYaml } from '../../../main/api/machinery/codec/yaml-format.ts'
 import { usePath } from '../../shared/api/collection.ts'
 import { useDiscovery } from '../../shared/api/discovery.ts'
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
+import { releaseMark } from '../../../main/api/kinds/status-words.ts'
 import type { ObjectReference } from '../../../main/explain/objects/object.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { buildCommand } from '../../../main/text/build-command.ts'
@@ -42,11 +43,7 @@ const command = computed(() => {
     : buildCommand('helm rollback', [name, String(revision.value?.number)], { '-n': namespace })
 })
 
-function markOf({ status }: Revision): HealthMark {
-  if (status === 'deployed') return 'running'
-  if (status === 'failed' || status === 'unknown') return status
-  return status === 'uninstalling' ? 'terminating' : status.startsWith('pending') ? 'pending' : 'completed'
-}
+const markOf = ({ status }: Revision): HealthMark => releaseMark(status)
 
 function open(object: ObjectReference): void {
   navigation.selectObject(discovery.forKind(object)?.namespaced === false ? { ...object, namespace: '' } : object)

@@ -18,6 +18,7 @@ import { withExecCredentials, type ProgramRunner } from './exec-credentials.ts'
 import { logged, withRequestLog, type RequestLog } from './request-log.ts'
 import { existsIn, nearestRelease, type Release } from '../../../api/machinery/releases.ts'
 import { kubectlBehaviours, type KubectlBehaviour } from '../kubectl-behaviours.ts'
+import { labelled } from '../marks/labelled.ts'
 
 /** The file and socket access that the entry point supplies to kubectl or Helm. */
 export interface Connector extends ConfigStore {
@@ -167,7 +168,9 @@ export class Factory<C extends Connector = Connector> {
   }
 
   mapper(): ResourceMapper {
-    return (this.#mapper ??= new ResourceMapper(this.client(), (text) => this.#streams.err(`Warning: ${text}\n`)))
+    return (this.#mapper ??= new ResourceMapper(this.client(), (text) =>
+      this.#streams.err(...labelled(`Warning: ${text}\n`)),
+    ))
   }
 
   #requestLog(access: ServerAccess): RequestLog | undefined {
@@ -203,7 +206,7 @@ export class Factory<C extends Connector = Connector> {
         if (!text || this.#warned.has(text)) continue
         this.#warned.add(text)
         this.warningCount++
-        this.#streams.err(`Warning: ${text.replaceAll('\\"', '"').replaceAll('\\\\', '\\')}\n`)
+        this.#streams.err(...labelled(`Warning: ${text.replaceAll('\\"', '"').replaceAll('\\\\', '\\')}\n`))
       }
       return response
     }

@@ -43,7 +43,7 @@ export function statusSpans(kind: string, text: string): Span[] {
 }
 
 const goodConditions =
-  /^(\w*Ready\w*|Available|Initialized|PodScheduled|Accepted|Programmed|Established|AbleToScale|ScalingActive)$/i
+  /^(\w*Ready\w*|Available|Progressing|Initialized|PodScheduled|Accepted|Programmed|Established|AbleToScale|ScalingActive)$/i
 const badConditions = /(Pressure|Unavailable|Failure|Failed)$/
 
 /** Tones a condition's status. Only one that works, or one that is in trouble, has a colour. */

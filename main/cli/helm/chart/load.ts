@@ -10,6 +10,7 @@ import { parseVersion } from '../semver.ts'
 import { overlay, parseValues, type Values } from '../values.ts'
 import { archiveReader, chartBytesMax, fileBytesMax, namingArchive } from './archive.ts'
 import type { Chart, ChartFiles, Dependency, Metadata } from './chart.ts'
+import { labelled } from '../../common/marks/labelled.ts'
 
 const nestingMax = 20
 export const filesMax = 20_000
@@ -64,7 +65,7 @@ async function readDirectory({ connector, machine, environment, streams }: Helm,
   const read = (path: string): Uint8Array => connector.readFileNow(`${root}/${path}`)
   const top = machine.list(root)
   if (!top.includes('Chart.yaml')) throw missingChartFile(top)
-  for (const warning of caseWarnings(optionalNames, top)) streams.err(`WARNING: ${root}: ${warning}\n`)
+  for (const warning of caseWarnings(optionalNames, top)) streams.err(...labelled(`WARNING: ${root}: ${warning}\n`))
   const ignoreText = connector.kindOfPath(`${root}/.helmignore`)
     ? ignoreFileText(read('.helmignore'), `${root}/.helmignore`)
     : ''

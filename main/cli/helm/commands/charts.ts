@@ -11,6 +11,7 @@ import { chartFlags, downloadChart, locateChart, wantedVersion } from '../reposi
 import { parseVersion } from '../semver.ts'
 import { toYaml } from '../values.ts'
 import { updateDependencies } from './dependency.ts'
+import { labelled } from '../../common/marks/labelled.ts'
 
 /** The commands that create, package, pull and show charts. */
 
@@ -29,7 +30,7 @@ export const createCommand: HelmCommand = {
       throw new Error('chart name must match the regular expression "^[a-zA-Z0-9._-]+$"')
     for (const [path, content] of Object.entries(scaffold(name))) {
       if (helm.connector.kindOfPath(`${folder}/${path}`))
-        helm.streams.err(`WARNING: File "${folder}/${path}" already exists. Overwriting.\n`)
+        helm.streams.err(...labelled(`WARNING: File "${folder}/${path}" already exists. Overwriting.\n`))
       helm.machine.write(`${folder}/${path}`, content)
     }
     helm.machine.makeDirectory(`${folder}/charts`)

@@ -10,6 +10,7 @@ import { downloadChart } from '../repository/locate.ts'
 import { repositories } from '../repository/repositories.ts'
 import { satisfies } from '../semver.ts'
 import { toYaml } from '../values.ts'
+import { joined } from '../../common/marks/printed.ts'
 
 /** Helm hashes the JSON encoding of both lists, so the field order must match its structs. */
 function lockDigest(wanted: readonly Dependency[], locked: readonly Dependency[]): string {
@@ -152,7 +153,7 @@ async function list(helm: Helm): Promise<void> {
       !found ? 'missing' : !fits ? 'wrong version' : raw.has(`charts/${name}/Chart.yaml`) ? 'unpacked' : 'ok',
     ]
   })
-  helm.print(table([['NAME', 'VERSION', 'REPOSITORY', 'STATUS'], ...rows], 80))
+  helm.streams.out(...joined([table([['NAME', 'VERSION', 'REPOSITORY', 'STATUS'], ...rows], { widthMax: 80 }), '\n']))
 }
 
 const fetcher = (use: string, short: string, fromLock: boolean): HelmCommand => ({

@@ -3,12 +3,13 @@ import { LinearRegExp } from '../../../api/machinery/linear-regexp.ts'
 import { align } from '../../common/tab-writer.ts'
 import { computeValues } from '../chart/coalesce.ts'
 import { bool, text, type Helm, type HelmCommand } from '../helm.ts'
-import { hooksText, outputFlag, printAs, statusText, table, timeText } from '../output.ts'
+import { hooksText, outputFlag, printAs, statusMeaning, statusText, table, timeText } from '../output.ts'
 import { chartLabel, chartOf, type Release } from '../release/release.ts'
 import { layouts } from '../time.ts'
 import { toYaml } from '../values.ts'
 import { valuesText } from './install.ts'
 import { withMistake } from '../../common/mistake.ts'
+import { namespaceType, objectMeaning } from '../../common/marks/meanings.ts'
 
 /** The commands that show releases. */
 
@@ -57,7 +58,12 @@ async function list(helm: Helm): Promise<void> {
   const header = flags.bool('no-headers')
     ? []
     : [['NAME', 'NAMESPACE', 'REVISION', 'UPDATED', 'STATUS', 'CHART', 'APP VERSION']]
-  printAs(helm, rows, () => (header.length + rows.length === 0 ? '\n' : table([...header, ...rows.map(Object.values)])))
+  const meanings = { 1: (name: string) => objectMeaning(namespaceType, { name }), 4: statusMeaning }
+  printAs(helm, rows, () =>
+    header.length + rows.length === 0
+      ? '\n'
+      : table([...header, ...rows.map(Object.values)], { hasHeadings: header.length > 0, meanings }),
+  )
 }
 
 export const listCommand: HelmCommand = {
@@ -101,7 +107,9 @@ export const historyCommand: HelmCommand = {
       Object.values({ ...row, updated: timeText(row.updated) }).map((cell) => String(cell).split('\n')[0]!),
     )
     printAs(helm, rows, () =>
-      table([['REVISION', 'UPDATED', 'STATUS', 'CHART', 'APP VERSION', 'DESCRIPTION'], ...cells]),
+      table([['REVISION', 'UPDATED', 'STATUS', 'CHART', 'APP VERSION', 'DESCRIPTION'], ...cells], {
+        meanings: { 2: statusMeaning },
+      }),
     )
   },
 }

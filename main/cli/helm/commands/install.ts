@@ -20,6 +20,7 @@ import { givenValues, valueFlags } from './value-flags.ts'
 import type { Resource } from '../release/cluster.ts'
 import { withMistake, wrongArguments } from '../../common/mistake.ts'
 import { reusesValues, undoesRelease } from '../release/decisions.ts'
+import { labelled } from '../../common/marks/labelled.ts'
 
 export const timeoutFlag: Flag = {
   name: 'timeout',
@@ -109,7 +110,7 @@ export async function installableChart(helm: Helm, reference: string, values: Va
   let chart = await locateChart(helm, reference)
   const { type, deprecated, dependencies = [] } = chart.metadata
   if (type === 'library') throw new Error('library charts are not installable')
-  if (deprecated) helm.streams.err('WARNING: This chart is deprecated\n')
+  if (deprecated) helm.streams.err(...labelled('WARNING: This chart is deprecated\n'))
   const lacks = dependencies.some(({ name }) => !chart.subcharts.some(({ metadata }) => metadata.name === name))
   if (lacks && helm.flags.bool('dependency-update')) {
     await updateDependencies(helm, reference, false)

@@ -56,7 +56,9 @@ function list(helm: Helm): void {
   if (known.length === 0 && helm.flags.text('output') === 'table')
     return helm.streams.err(`no repositories to show${hint}\n`)
   printAs(helm, known, () =>
-    table([...(helm.flags.bool('no-headers') ? [] : [['NAME', 'URL']]), ...known.map(Object.values)]),
+    table([...(helm.flags.bool('no-headers') ? [] : [['NAME', 'URL']]), ...known.map(Object.values)], {
+      hasHeadings: !helm.flags.bool('no-headers'),
+    }),
   )
 }
 
@@ -183,7 +185,7 @@ async function search(helm: Helm): Promise<void> {
   printAs(helm, rows, () =>
     rows.length === 0
       ? 'No results found\n'
-      : table([header, ...rows.map(Object.values)], flags.int('max-col-width') || Infinity),
+      : table([header, ...rows.map(Object.values)], { widthMax: flags.int('max-col-width') || Infinity }),
   )
 }
 

@@ -6,6 +6,7 @@ import type { Helm } from '../helm.ts'
 import { asJson } from '../values.ts'
 import type { Release } from './release.ts'
 import { withMistake } from '../../common/mistake.ts'
+import { labelled } from '../../common/marks/labelled.ts'
 
 const releaseBytesMax = 64 * 2 ** 20
 
@@ -98,7 +99,9 @@ export class ReleaseStorage {
     } catch {
       // The warning below reports the undecodable Secret.
     }
-    this.#helm.streams.err(`WARNING: skipping the Secret ${metadata.name}, which does not contain a release\n`)
+    this.#helm.streams.err(
+      ...labelled(`WARNING: skipping the Secret ${metadata.name}, which does not contain a release\n`),
+    )
     return []
   }
 }

@@ -7,6 +7,7 @@ import { bestVersion } from '../semver.ts'
 import type { IndexEntry } from './index-file.ts'
 import { cachedIndex, fetchFile, fetchIndex, repositories } from './repositories.ts'
 import { unknownChoice, withMistake } from '../../common/mistake.ts'
+import { labelled } from '../../common/marks/labelled.ts'
 
 export const chartFlags: readonly Flag[] = [
   text('version', 'chart version or version constraint; default: the latest'),
@@ -82,7 +83,7 @@ async function fromIndex(
   const bytes = await fetchFile(helm, new URL(url, `${base.replace(/\/+$/, '')}/`).href)
   const { digest } = entry
   if (typeof digest === 'string' && /^[\da-f]{64}$/.test(digest) && digest !== sha256(bytes))
-    helm.streams.err(`WARNING: the digest of ${url} does not match the repository index\n`)
+    helm.streams.err(...labelled(`WARNING: the digest of ${url} does not match the repository index\n`))
   return bytes
 }
 

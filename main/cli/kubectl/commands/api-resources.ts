@@ -76,7 +76,14 @@ export const apiResourcesCommand: Command = {
     const writer = new TabWriter()
     const wide = output === 'wide'
     if (!flags.bool('no-headers'))
-      writer.row(['NAME', 'SHORTNAMES', 'APIVERSION', 'NAMESPACED', 'KIND', ...(wide ? ['VERBS', 'CATEGORIES'] : [])])
+      writer.headings([
+        'NAME',
+        'SHORTNAMES',
+        'APIVERSION',
+        'NAMESPACED',
+        'KIND',
+        ...(wide ? ['VERBS', 'CATEGORIES'] : []),
+      ])
     for (const resource of sorted) {
       writer.row([
         resource.plural,
@@ -87,7 +94,7 @@ export const apiResourcesCommand: Command = {
         ...(wide ? [resource.verbs.join(','), resource.categories.join(',')] : []),
       ])
     }
-    streams.out(writer.flush())
+    streams.out(...writer.print())
   },
 }
 

@@ -22,6 +22,7 @@ import { recorded, recordFlag } from '../record.ts'
 import { printYaml } from '../printing/go-yaml.ts'
 import { patchesConflict } from '../patch-conflicts.ts'
 import { missingFlag, withMistake, wrongArguments } from '../../common/mistake.ts'
+import { labelled } from '../../common/marks/labelled.ts'
 
 const clientSideManager = 'kubectl-client-side-apply'
 const serverSideManager = 'kubectl'
@@ -189,7 +190,7 @@ async function run(context: CommandContext): Promise<void> {
           dryRun: dryRun === 'server',
           ...(grace >= 0 ? { gracePeriodSeconds: grace } : {}),
         })
-      operationPrinter(context, 'pruned', dryRun)(info.object)
+      operationPrinter(context, 'pruned', dryRun, { isDeleted: true })(info.object)
       if (flags.bool('wait') && dryRun === 'none') await untilDeleted(context, [info], flags.duration('timeout'))
     })
   }
@@ -216,7 +217,7 @@ function flatten(errors: readonly unknown[]): unknown[] {
 
 function warnIfDeleting({ streams }: CommandContext, info: Info, object: KubeObject): void {
   if (object.metadata?.deletionTimestamp)
-    streams.err(`Warning: Detected changes to resource ${info.name} which is currently being deleted.\n`)
+    streams.err(...labelled(`Warning: Detected changes to resource ${info.name} which is currently being deleted.\n`))
 }
 
 async function applyClientSide(
@@ -259,7 +260,9 @@ async function applyClientSide(
   const annotated = current.metadata?.annotations?.[lastAppliedAnnotation] !== undefined
   if (!annotated) {
     streams.err(
-      `Warning: resource ${info.resource.plural}/${info.name} is missing the ${lastAppliedAnnotation} annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.\n`,
+      ...labelled(
+        `Warning: resource ${info.resource.plural}/${info.name} is missing the ${lastAppliedAnnotation} annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.\n`,
+      ),
     )
   }
   for (let attempt = 1; ; attempt++) {

@@ -7,6 +7,7 @@ import { TabWriter } from '../../common/tab-writer.ts'
 import { requestJson } from '../resources/requests.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { inStructOrder } from '../typed.ts'
+import { labelled } from '../../common/marks/labelled.ts'
 
 const canI: Command = {
   name: 'can-i',
@@ -44,7 +45,9 @@ async function runCanI(context: CommandContext): Promise<number> {
   }
   if (args.length !== 2) {
     streams.err(
-      `error: you must specify two arguments: verb resource or verb resource/resourceName.\nSee '${context.path} -h' for help and examples.\n`,
+      ...labelled(
+        `error: you must specify two arguments: verb resource or verb resource/resourceName.\nSee '${context.path} -h' for help and examples.\n`,
+      ),
     )
     return 1
   }
@@ -64,7 +67,9 @@ async function runCanI(context: CommandContext): Promise<number> {
         found = { group: resource.group, plural: resource.plural, namespaced: resource.namespaced }
         if (!resource.namespaced && !flags.bool('all-namespaces'))
           streams.err(
-            `Warning: resource '${resource.plural}' is not namespace scoped${resource.group ? ` in group '${resource.group}'` : ''}\n\n`,
+            ...labelled(
+              `Warning: resource '${resource.plural}' is not namespace scoped${resource.group ? ` in group '${resource.group}'` : ''}\n\n`,
+            ),
           )
       } catch (error) {
         if (!(error instanceof CliError)) throw error
@@ -72,9 +77,11 @@ async function runCanI(context: CommandContext): Promise<number> {
         found = { group: '', plural: type, namespaced: true }
         if (type !== 'users' && type !== 'groups')
           streams.err(
-            group.length > 0
-              ? `Warning: the server doesn't have a resource type '${plural}' in group '${group.join('.')}'\n\n`
-              : `Warning: the server doesn't have a resource type '${type}'\n\n`,
+            ...labelled(
+              group.length > 0
+                ? `Warning: the server doesn't have a resource type '${plural}' in group '${group.join('.')}'\n\n`
+                : `Warning: the server doesn't have a resource type '${type}'\n\n`,
+            ),
           )
       }
     }
@@ -90,7 +97,7 @@ async function runCanI(context: CommandContext): Promise<number> {
     }
   }
   if (!(what.startsWith('/') ? urlVerbs : resourceVerbs).includes(verb))
-    streams.err(`Warning: verb '${verb}' is not a known verb\n\n`)
+    streams.err(...labelled(`Warning: verb '${verb}' is not a known verb\n\n`))
   const answer = await requestJson<{ status: { allowed?: boolean; reason?: string; evaluationError?: string } }>(
     context,
     'POST',
@@ -136,15 +143,15 @@ async function listRules(context: CommandContext): Promise<number> {
   )
   const { status } = answer
   if (status.incomplete && status.evaluationError)
-    streams.err(`warning: the list may be incomplete: ${status.evaluationError}\n`)
+    streams.err(...labelled(`warning: the list may be incomplete: ${status.evaluationError}\n`))
   const rows = compact([...(status.resourceRules ?? []), ...(status.nonResourceRules ?? [])]).map((rule) => [
     rule.resources ? resourceText(rule.resources, rule.apiGroups ?? []) : '',
     ...[rule.nonResourceURLs, rule.resourceNames, rule.verbs].map(listText),
   ])
   const writer = new TabWriter()
-  if (!flags.bool('no-headers')) writer.row(['Resources', 'Non-Resource URLs', 'Resource Names', 'Verbs'])
+  if (!flags.bool('no-headers')) writer.headings(['Resources', 'Non-Resource URLs', 'Resource Names', 'Verbs'])
   for (const row of rows) writer.row(row)
-  streams.out(writer.flush())
+  streams.out(...writer.print())
   return 0
 }
 
@@ -194,12 +201,12 @@ const whoami: Command = {
     }
     const { username, uid, groups, extra } = answer.status.userInfo
     const writer = new TabWriter()
-    writer.row(['ATTRIBUTE', 'VALUE'])
+    writer.headings(['ATTRIBUTE', 'VALUE'])
     if (username) writer.row(['Username', username])
     if (uid) writer.row(['UID', uid])
     if (groups && groups.length > 0) writer.row(['Groups', `[${groups.join(' ')}]`])
     for (const key of Object.keys(extra ?? {}).sort()) writer.row([`Extra: ${key}`, `[${extra![key]!.join(' ')}]`])
-    streams.out(writer.flush())
+    streams.out(...writer.print())
   },
 }
 

@@ -17,6 +17,7 @@ import { TabWriter } from '../../common/tab-writer.ts'
 import { encodeBase64 } from '../../../api/machinery/codec/base64.ts'
 import { missingFlag, unknownChoice, withMistake, wrongArguments } from '../../common/mistake.ts'
 import { namesOf } from '../../common/config/access.ts'
+import { labelled } from '../../common/marks/labelled.ts'
 
 const redacted = 'DATA+OMITTED'
 
@@ -104,7 +105,7 @@ const getContexts: Command = {
       return
     }
     const writer = new TabWriter()
-    if (!flags.bool('no-headers')) writer.row(['CURRENT', 'NAME', 'CLUSTER', 'AUTHINFO', 'NAMESPACE'])
+    if (!flags.bool('no-headers')) writer.headings(['CURRENT', 'NAME', 'CLUSTER', 'AUTHINFO', 'NAMESPACE'])
     for (const { name, context } of shown)
       writer.row([
         name === config['current-context'] ? '*' : '',
@@ -113,7 +114,7 @@ const getContexts: Command = {
         context.user ?? '',
         context.namespace ?? '',
       ])
-    streams.out(writer.flush())
+    streams.out(...writer.print())
     if (missing !== undefined) throw new CliError(`context ${missing} not found`)
   },
 }
@@ -186,7 +187,9 @@ const deleteContext: Command = {
       throw new CliError(`cannot delete context ${name}, not in ${path}`)
     if (factory.connector.config(flags)['current-context'] === name)
       streams.err(
-        'warning: this removed your active context, use "kubectl config use-context" to select a different one\n',
+        ...labelled(
+          'warning: this removed your active context, use "kubectl config use-context" to select a different one\n',
+        ),
       )
     factory.connector.changeConfig(flags, (file) => ({
       ...file,

@@ -12,6 +12,7 @@ import { dryRunFlag, dryRunOf } from '../settings.ts'
 import { withSource } from '../status-error-text.ts'
 import { StatusError } from '../../../api/machinery/status-error.ts'
 import { unknownChoice, withMistake, wrongArguments } from '../../common/mistake.ts'
+import { labelled } from '../../common/marks/labelled.ts'
 
 export const deleteCommand: Command = {
   name: 'delete',
@@ -103,7 +104,9 @@ export function propagationOf({ flags, streams }: CommandContext): string {
     )
   if (truth !== undefined)
     streams.err(
-      `warning: --cascade=${text} is deprecated (boolean value) and can be replaced with --cascade=${policy}.\n`,
+      ...labelled(
+        `warning: --cascade=${text} is deprecated (boolean value) and can be replaced with --cascade=${policy}.\n`,
+      ),
     )
   return policy[0]!.toUpperCase() + policy.slice(1)
 }
@@ -140,14 +143,16 @@ async function run(context: CommandContext): Promise<void> {
   if (force && grace > 0) throw new CliError('--force and --grace-period greater than 0 cannot be specified together')
   if (force && (bySelector || filesGiven(context) || args.length > 1 || args[0]!.includes('/')))
     streams.err(
-      'Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.\n',
+      ...labelled(
+        'Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.\n',
+      ),
     )
   let warnedScope = flags.bool('all-namespaces')
   let found = 0
   const deleteOne = async (info: Info): Promise<void> => {
     if (factory.namespaceIsExplicit() && !info.resource.namespaced && !warnedScope) {
       warnedScope = true
-      streams.err('Warning: deleting cluster-scoped resources, not scoped to the provided namespace\n')
+      streams.err(...labelled('Warning: deleting cluster-scoped resources, not scoped to the provided namespace\n'))
     }
     found++
     let uid = info.object.metadata?.uid

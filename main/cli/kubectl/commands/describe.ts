@@ -5,6 +5,9 @@ import type { DescribeContext } from '../describe/describer.ts'
 import { filenameFlags } from '../resources/selection.ts'
 import { collectInfos, filesGiven, visitInfos, type Info } from '../resources/visit.ts'
 import { withMistake, wrongArguments } from '../../common/mistake.ts'
+import { joined, type Printed } from '../../common/marks/printed.ts'
+import { descriptionSpans } from '../describe/description-spans.ts'
+import { typeOf } from '../printing/cell-meanings.ts'
 
 export const describeCommand: Command = {
   name: 'describe',
@@ -76,8 +79,7 @@ export const describeCommand: Command = {
     let first = true
     for (const info of infos) {
       try {
-        const text = await describe(context, info, showEvents)
-        streams.out(first ? text : `\n\n${text}`)
+        streams.out(...joined([first ? '' : '\n\n', await describe(context, info, showEvents)]))
         first = false
       } catch (error) {
         if (!errors.some((known) => (known as Error).message === (error as Error).message)) errors.push(error)
@@ -98,7 +100,7 @@ function isTypeOnly(args: readonly string[]): boolean {
   return args.length === 1 && !args[0]!.includes('/')
 }
 
-async function describe(context: CommandContext, { object, resource }: Info, showEvents: boolean): Promise<string> {
+async function describe(context: CommandContext, { object, resource }: Info, showEvents: boolean): Promise<Printed> {
   const { describerFor } = await import('../describe/registry.ts')
   const describing: DescribeContext = {
     context,
@@ -107,11 +109,14 @@ async function describe(context: CommandContext, { object, resource }: Info, sho
     chunkSize: context.flags.int('chunk-size'),
     now: context.factory.serverTime(context.environment.now()),
   }
-  const text = await (await describerFor(resource.group, resource.kind))(object, describing)
+  const description = await (await describerFor(resource.group, resource.kind))(object, describing)
+  const text = description.toString()
   // The thresholds end a probe's line, so renaming them moves no column.
-  return context.factory.has('describeSpellsOutThresholds')
+  const shown = context.factory.has('describeSpellsOutThresholds')
     ? text.replace(/(period=\d+s) #success=(\d+) #failure=(\d+)$/gm, '$1 successThreshold=$2 failureThreshold=$3')
     : text
+  const subject = { ...typeOf(resource), served: context.factory.mapper().known }
+  return [shown, () => descriptionSpans(description, shown, subject, object.metadata)]
 }
 
 /**
@@ -123,6 +128,6 @@ async function describeByPrefix(context: CommandContext, failure: StatusError, s
     info.name.startsWith(prefix),
   )
   if (infos.length === 0) throw failure
-  for (const info of infos) context.streams.out(`${await describe(context, info, showEvents)}\n`)
+  for (const info of infos) context.streams.out(...joined([await describe(context, info, showEvents), '\n']))
   return 0
 }

@@ -14,6 +14,7 @@ import { fieldManagerFlag } from '../settings.ts'
 import { threeWayPatch } from './apply.ts'
 import { masked } from './mask-secrets.ts'
 import { metadataMap } from '../metadata-maps.ts'
+import { diffSpans } from '../printing/diff-spans.ts'
 
 /**
  * `kubectl diff` shows what apply would change, using a server-side dry run. It exits with 1 if there are differences.
@@ -78,7 +79,8 @@ export const diffCommand: Command = {
         async (info) => void differences.push({ name: fileName(info), before: printYaml(info.object) }),
       )
     const { text, differs } = await context.factory.connector.machine.diff(differences)
-    streams.out(text)
+    // Another program's format is not known.
+    streams.out(text, () => (context.environment.variables['KUBECTL_EXTERNAL_DIFF'] ? [] : diffSpans(text)))
     return differs ? 1 : 0
   },
 }

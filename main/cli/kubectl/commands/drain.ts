@@ -16,6 +16,10 @@ import { dryRunFlag, dryRunOf, type DryRun } from '../settings.ts'
 import { missingTypesText } from '../resources/selection.ts'
 import { withMistake, wrongArguments } from '../../common/mistake.ts'
 import { code } from '../../../text/marked-text.ts'
+import { labelled } from '../../common/marks/labelled.ts'
+import { nodeType } from '../../common/marks/meanings.ts'
+import { joined } from '../../common/marks/printed.ts'
+import { linkedName } from '../printing/output.ts'
 
 const selectorFlag: Flag = {
   name: 'selector',
@@ -119,7 +123,7 @@ async function cordonNode(context: CommandContext, node: Info, unschedulable: bo
   const is = (node.object as { spec?: { unschedulable?: boolean } }).spec?.unschedulable === true
   const word = unschedulable ? 'cordoned' : 'uncordoned'
   if (is === unschedulable) {
-    context.streams.out(`node/${node.name} already ${word}${suffix(dryRun)}\n`)
+    report(context, node, `already ${word}${suffix(dryRun)}`)
     return
   }
   if (dryRun !== 'client')
@@ -130,7 +134,7 @@ async function cordonNode(context: CommandContext, node: Info, unschedulable: bo
       { spec: { unschedulable: unschedulable ? true : null } },
       { dryRun: dryRun === 'server' },
     )
-  context.streams.out(`node/${node.name} ${word}${suffix(dryRun)}\n`)
+  report(context, node, `${word}${suffix(dryRun)}`)
 }
 
 /** Whether drain removes a pod, with the warning to print or the error that blocks the drain. */
@@ -195,12 +199,14 @@ async function drain(context: CommandContext): Promise<void> {
     const errors = await drainNode(context, node, dryRun)
     if (errors.length === 0) {
       drained.add(node.name)
-      streams.out(`node/${node.name} drained${suffix(dryRun)}\n`)
+      report(context, node, `drained${suffix(dryRun)}`)
       continue
     }
     failed.push({ node: node.name, errors })
     streams.err(
-      `error: unable to drain node ${JSON.stringify(node.name)} due to error: ${aggregate(errors)}, continuing command...\n`,
+      ...labelled(
+        `error: unable to drain node ${JSON.stringify(node.name)} due to error: ${aggregate(errors)}, continuing command...\n`,
+      ),
     )
   }
   if (failed.length === 0) return
@@ -244,7 +250,7 @@ async function drainNode(context: CommandContext, node: Info, dryRun: DryRun): P
   const warnings = grouped(
     checked.flatMap(({ status, name }) => (status.warning ? [{ text: status.warning, name }] : [])),
   )
-  if (warnings.length > 0) streams.err(`Warning: ${warnings.join('; ')}\n`)
+  if (warnings.length > 0) streams.err(...labelled(`Warning: ${warnings.join('; ')}\n`))
   const toRemove = checked.filter(({ status }) => status.remove)
   if (!flags.bool('disable-eviction') || dryRun === 'client')
     for (const { name } of toRemove) streams.out(`evicting pod ${name}${suffix(dryRun)}\n`)
@@ -329,4 +335,8 @@ async function evict(context: CommandContext, target: Target, pod: Pod, name: st
     return `error when waiting for pod ${JSON.stringify(target.name)} in namespace ${JSON.stringify(target.namespace)} to terminate: global timeout reached: ${flags.text('timeout')}`
   streams.out(`pod/${target.name} ${flags.bool('disable-eviction') ? 'deleted' : 'evicted'}\n`)
   return undefined
+}
+
+function report(context: CommandContext, { name }: { readonly name: string }, outcome: string): void {
+  context.streams.out(...joined([linkedName(context, { ...nodeType, metadata: { name } }), ` ${outcome}\n`]))
 }

@@ -18,6 +18,7 @@ import { parseSource, typeProblem, type FileObject } from '../resources/files.ts
 import type { ApiResource } from '../../common/connection/mapper.ts'
 import type { Info } from '../resources/visit.ts'
 import { validationOf } from '../settings.ts'
+import { labelled } from '../../common/marks/labelled.ts'
 
 const objectPreface = `Please edit the object below. Lines beginning with a '#' will be ignored,
 and an empty file will abort the edit. If an error occurs while saving this file will be
@@ -93,7 +94,7 @@ export async function editUntilSaved(context: CommandContext, session: EditSessi
       isUnparsed = problem?.startsWith('yaml:') ?? false
       if (problem) {
         const named = nameOf(infos[0]!.resource, infos[0]!.name)
-        streams.err(`error: ${named} is invalid\n`)
+        streams.err(...labelled(`error: ${named} is invalid\n`))
         reasons = [`${named} was not valid:\n* <nil>: Invalid value: "The edited file failed validation": ${problem}`]
         continue
       }
@@ -191,13 +192,13 @@ async function saveAll(
           ({ field = '', message = '' }) => `\n* ${field}: ${message}`,
         )
         reasons.push(`${named} was not valid${causes.length > 0 ? ':' : ''}${causes.join('')}`)
-        streams.err(`error: ${named} is invalid\n`)
+        streams.err(...labelled(`error: ${named} is invalid\n`))
       } else if (error.reason === 'NotFound') {
         advice ??= `The edits you made on deleted resources have been saved to "${path}"`
-        streams.err(`error: ${named} could not be found on the server\n`)
+        streams.err(...labelled(`error: ${named} could not be found on the server\n`))
       } else {
         advice = `You can run \`kubectl replace -f ${path}\` to try this update again.`
-        streams.err(`error: ${named} could not be patched: ${error.status.message ?? ''}\n`)
+        streams.err(...labelled(`error: ${named} could not be patched: ${error.status.message ?? ''}\n`))
       }
     }
   }

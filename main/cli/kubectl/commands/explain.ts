@@ -3,6 +3,7 @@ import { CliError } from '../../common/cli-error.ts'
 import type { Command } from '../command.ts'
 import { requestJson } from '../resources/requests.ts'
 import { unknownChoice, withMistake, wrongArguments } from '../../common/mistake.ts'
+import { inTone, joined, type Printed } from '../../common/marks/printed.ts'
 
 interface Schema {
   readonly description?: string
@@ -99,7 +100,7 @@ export const explainCommand: Command = {
     streams.out(
       `${group === '' ? '' : `GROUP:      ${group}\n`}KIND:       ${resource.kind}\nVERSION:    ${version}\n\n`,
     )
-    streams.out(explainer.explain(schema, path, flags.bool('recursive'), depthMax || Infinity))
+    streams.out(...explainer.explain(schema, path, flags.bool('recursive'), depthMax || Infinity))
   },
 }
 
@@ -123,7 +124,7 @@ class Explainer {
     )
   }
 
-  explain(root: Schema, path: readonly string[], recursive: boolean, levels: number): string {
+  explain(root: Schema, path: readonly string[], recursive: boolean, levels: number): Printed {
     let schema = root
     let name = ''
     for (const step of path) {
@@ -136,49 +137,59 @@ class Explainer {
       schema = next
       name = step
     }
-    const parts: string[] = []
+    const parts: (Printed | string)[] = []
     if (name !== '')
       parts.push(
-        `FIELD: ${name} <${this.#typeName(schema)}>\n${schema.enum ? `ENUM:\n${schema.enum.map((value) => `    ${value}\n`).join('')}` : '\n'}\n`,
+        'FIELD: ',
+        inTone(name, 'key'),
+        ` <${this.#typeName(schema)}>\n${schema.enum ? `ENUM:\n${schema.enum.map((value) => `    ${value}\n`).join('')}` : '\n'}\n`,
       )
     const description = this.#descriptions(schema).map((text) => `${text}\n`)
     parts.push(`DESCRIPTION:\n${indented(wrapped(description.join('') || '<empty>', 76), 4)}\n`)
     const fields = this.#fields(schema)
-    if (!fields) return `${parts.join('')}\n`
+    if (!fields) return joined([...parts, '\n'])
     parts.push('FIELDS:\n')
     const required = new Set(this.#target(schema).required)
     if (recursive) parts.push(this.#tree(schema, 2, [], levels), '\n')
     else {
       for (const key of Object.keys(fields).sort()) {
         const field = fields[key]!
-        const lines = [`  ${key}\t<${this.#typeName(field)}>${required.has(key) ? ' -required-' : ''}`]
+        const lines = ['']
         if (field.enum) lines.push(`  enum: ${enumText(field.enum)}`)
         lines.push(indented(wrapped(field.description || '<no description>', 76), 4))
-        parts.push(`${lines.join('\n')}\n\n`)
+        parts.push('  ', this.#fieldLine(key, field, required.has(key)), `${lines.join('\n')}\n\n`)
       }
       parts.push('\n')
     }
-    return parts.join('')
+    return joined(parts)
   }
 
-  #tree(schema: Schema, depth: number, within: readonly Schema[], levels: number): string {
+  #fieldLine(key: string, field: Schema, isRequired: boolean): Printed {
+    const type = inTone(`<${this.#typeName(field)}>`, 'muted')
+    return joined([inTone(key, 'key'), '\t', type, ...(isRequired ? [' ', inTone('-required-', 'strong')] : [])])
+  }
+
+  #tree(schema: Schema, depth: number, within: readonly Schema[], levels: number): Printed {
     const target = this.#target(schema)
     const fields = target.properties ?? {}
     const required = new Set(target.required)
-    return Object.keys(fields)
-      .sort()
-      .map((key) => {
-        const field = fields[key]!
-        const inner = this.#target(field)
-        const line = `${' '.repeat(depth)}${key}\t<${this.#typeName(field)}>${required.has(key) ? ' -required-' : ''}\n${field.enum ? `${' '.repeat(depth)}enum: ${enumText(field.enum)}\n` : ''}`
-        return (
-          line +
-          (levels > 1 && inner.properties && !within.includes(inner)
-            ? this.#tree(field, depth + 2, [...within, target], levels - 1)
-            : '')
-        )
-      })
-      .join('')
+    const indent = ' '.repeat(depth)
+    return joined(
+      Object.keys(fields)
+        .sort()
+        .flatMap((key) => {
+          const field = fields[key]!
+          const inner = this.#target(field)
+          return [
+            indent,
+            this.#fieldLine(key, field, required.has(key)),
+            `\n${field.enum ? `${indent}enum: ${enumText(field.enum)}\n` : ''}`,
+            levels > 1 && inner.properties && !within.includes(inner)
+              ? this.#tree(field, depth + 2, [...within, target], levels - 1)
+              : '',
+          ]
+        }),
+    )
   }
 
   #resolve(schema: Schema): Schema {

@@ -8,6 +8,7 @@ import type { CommandContext } from '../command.ts'
 import type { Selection } from '../resources/selection.ts'
 import { fetchObjects, fetchTable, pathOf, plainTable, tableAccept, tablePrinter } from './get-fetch.ts'
 import type { ObjectPrinter } from '../printing/output.ts'
+import { labelled } from '../../common/marks/labelled.ts'
 
 /** Implements `kubectl get --watch`. Without `print`, it prints table rows. */
 export async function watchSelection(
@@ -19,9 +20,11 @@ export async function watchSelection(
   const watch = flags.bool('watch')
   if (flags.text('sort-by'))
     streams.err(
-      watch
-        ? 'warning: --watch requested, --sort-by will be ignored for watch events received\n'
-        : 'warning: --watch-only requested, --sort-by will be ignored\n',
+      ...labelled(
+        watch
+          ? 'warning: --watch requested, --sort-by will be ignored for watch events received\n'
+          : 'warning: --watch-only requested, --sort-by will be ignored\n',
+      ),
     )
   if (context.args.length > 0 && new Set(selections.map(({ resource }) => resource)).size > 1)
     throw new CliError('you may only specify a single resource type')

@@ -19,6 +19,7 @@ import { propagationOf } from './delete.ts'
 import { untilDeleted } from '../resources/watch-until.ts'
 import { isImageName } from './debug/check-flags.ts'
 import { missingFlag, unknownChoice, withMistake, wrongArguments, wrongForm } from '../../common/mistake.ts'
+import { labelled } from '../../common/marks/labelled.ts'
 
 const ignoredFilename = {
   since: '1.37',
@@ -256,7 +257,7 @@ async function runAttached(context: CommandContext, { metadata }: KubeObject): P
       if (factory.has('runSkipsShownLog'))
         shownUntil = new Date(context.environment.now()).toISOString().replace(/\.\d+Z$/, 'Z')
     } catch (error) {
-      streams.err(`warning: couldn't fetch pre-attach logs: ${(error as Error).message}\n`)
+      streams.err(...labelled(`warning: couldn't fetch pre-attach logs: ${(error as Error).message}\n`))
     }
   const options = {
     container: '',

@@ -5,6 +5,7 @@ import { printYaml } from '../printing/go-yaml.ts'
 import { requestJson } from '../resources/requests.ts'
 import { kubernetesVersion } from '../../../api/machinery/kubernetes-version.ts'
 import { nearestRelease, parseVersion, type Release } from '../../../api/machinery/releases.ts'
+import { labelled } from '../../common/marks/labelled.ts'
 
 /** The kustomize version in each release. Its behaviour follows the newest. */
 const kustomizeVersions: Readonly<Record<Release, string>> = { '1.35': 'v5.7.1', '1.36': 'v5.8.1', '1.37': 'v5.8.1' }
@@ -54,7 +55,7 @@ export const versionCommand: Command = {
     if (failure) throw failure
     const warning = skewWarning(gitVersion, server?.gitVersion ?? '')
     if (warning && flags.bool('warnings-as-errors')) throw new CliError(warning)
-    if (warning) streams.err(`Warning: ${warning}\n`)
+    if (warning) streams.err(...labelled(`Warning: ${warning}\n`))
   },
 }
 

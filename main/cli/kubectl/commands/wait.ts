@@ -117,7 +117,7 @@ async function run(context: CommandContext): Promise<void> {
   const leftMs = (): number => Math.max(end - environment.now(), 1)
   const forDelete = conditions.some((condition) => condition.kind === 'delete')
   const forCreate = conditions.some((condition) => condition.kind === 'create')
-  const print = operationPrinter(context, 'condition met')
+  const print = operationPrinter(context, 'condition met', 'none', { isDeleted: forDelete })
   const visits = {
     fetch: true,
     latest: true,

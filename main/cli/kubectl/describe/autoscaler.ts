@@ -14,7 +14,7 @@ type Rules = NonNullable<Spec['behavior']>['scaleUp']
 export async function describeAutoscaler(
   given: V2HorizontalPodAutoscaler,
   describing: DescribeContext,
-): Promise<string> {
+): Promise<Description> {
   const { name, namespace } = given.metadata
   const path = `/apis/autoscaling/v2/namespaces/${namespace}/horizontalpodautoscalers/${name}`
   const { metadata, spec, status } =
@@ -23,14 +23,16 @@ export async function describeAutoscaler(
       : await requestJson<V2HorizontalPodAutoscaler>(describing.context, 'GET', path)
   const events = await eventsOf(given, describing)
   const out = new Description()
-  out.write(0, `Name:\t${name}\nNamespace:\t${namespace}\n`)
+  out.write(0, `Name:\t${name}\n`)
+  out.write(0, `Namespace:\t${namespace}\n`)
   describeLabels(out, 'Labels', metadata.labels)
   describeAnnotations(out, 'Annotations', metadata.annotations)
   out.write(0, `CreationTimestamp:\t${timeText(metadata.creationTimestamp)}\n`)
   out.write(0, `Reference:\t${spec?.scaleTargetRef.kind}/${spec?.scaleTargetRef.name}\n`)
   out.write(0, 'Metrics:\t( current / target )\n')
   spec?.metrics?.forEach((metric, at) => out.write(1, `${metricText(metric, status?.currentMetrics?.[at])}\n`))
-  out.write(0, `Min replicas:\t${spec?.minReplicas ?? '<unset>'}\nMax replicas:\t${spec?.maxReplicas}\n`)
+  out.write(0, `Min replicas:\t${spec?.minReplicas ?? '<unset>'}\n`)
+  out.write(0, `Max replicas:\t${spec?.maxReplicas}\n`)
   if (spec?.behavior) out.write(0, 'Behavior:\n')
   describeRules(out, 'Scale Up', spec?.behavior?.scaleUp)
   describeRules(out, 'Scale Down', spec?.behavior?.scaleDown)
@@ -41,7 +43,7 @@ export async function describeAutoscaler(
   for (const { type, status: state, reason = '', message = '' } of status?.conditions ?? [])
     out.write(1, `${type}\t${state}\t${reason}\t${message}\n`)
   describeEvents(out, events, describing.now)
-  return out.toString()
+  return out
 }
 
 function metricText(

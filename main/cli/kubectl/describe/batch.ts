@@ -8,7 +8,7 @@ import { describeAnnotations, describeLabels } from './labels.ts'
 import { describeController } from './pod.ts'
 import { describePodTemplate } from './pod-template.ts'
 
-export async function describeJob(job: Job, describing: DescribeContext): Promise<string> {
+export async function describeJob(job: Job, describing: DescribeContext): Promise<Description> {
   const { metadata, spec, status } = job
   const events = await eventsOf(job, describing)
   const out = new Description()
@@ -40,7 +40,7 @@ export async function describeJob(job: Job, describing: DescribeContext): Promis
     out.write(0, `Completed Indexes:\t${shortIndexes(status?.completedIndexes ?? '')}\n`)
   describePodTemplate(out, spec?.template)
   describeEvents(out, events, describing.now)
-  return out.toString()
+  return out
 }
 
 /** Truncates an index list such as `1-3,5` at the first comma after 50 characters. */
@@ -50,7 +50,7 @@ function shortIndexes(indexes: string): string {
   return comma < 0 ? indexes : `${indexes.slice(0, comma + 1)}...`
 }
 
-export async function describeCronJob(cronJob: CronJob, describing: DescribeContext): Promise<string> {
+export async function describeCronJob(cronJob: CronJob, describing: DescribeContext): Promise<Description> {
   const { metadata, spec, status } = cronJob
   const events = await eventsOf(cronJob, describing)
   const out = new Description()
@@ -78,5 +78,5 @@ export async function describeCronJob(cronJob: CronJob, describing: DescribeCont
   out.write(0, `Last Schedule Time:\t${status?.lastScheduleTime ? timeText(status.lastScheduleTime) : '<unset>'}\n`)
   out.write(0, `Active Jobs:\t${(status?.active ?? []).map(({ name = '' }) => name).join(', ') || '<none>'}\n`)
   describeEvents(out, events, describing.now)
-  return out.toString()
+  return out
 }

@@ -15,7 +15,7 @@ function head({ metadata }: KubeObject): Description {
   return out
 }
 
-export async function describeConfigMap(map: ConfigMap, describing: DescribeContext): Promise<string> {
+export async function describeConfigMap(map: ConfigMap, describing: DescribeContext): Promise<Description> {
   const events = await eventsOf(map, describing)
   const out = head(map)
   out.write(0, '\nData\n====\n')
@@ -25,13 +25,14 @@ export async function describeConfigMap(map: ConfigMap, describing: DescribeCont
     out.write(0, `${key}: ${decodedLength(map.binaryData![key]!)} bytes\n`)
   out.write(0, '\n')
   describeEvents(out, events, describing.now)
-  return out.toString()
+  return out
 }
 
 /** Shows only the length of each value, except for a service account token. */
-export async function describeSecret(secret: Secret): Promise<string> {
+export async function describeSecret(secret: Secret): Promise<Description> {
   const out = head(secret)
-  out.write(0, `\nType:\t${secret.type ?? ''}\n`)
+  out.line('')
+  out.write(0, `Type:\t${secret.type ?? ''}\n`)
   out.write(0, '\nData\n====\n')
   for (const key of Object.keys(secret.data ?? {}).sort(compareBytes)) {
     const value = secret.data![key]!
@@ -42,19 +43,22 @@ export async function describeSecret(secret: Secret): Promise<string> {
         : `${key}:\t${decodedLength(value)} bytes\n`,
     )
   }
-  return out.toString()
+  return out
 }
 
 function decodedLength(base64: string): number {
   return Math.floor((base64.replace(/=+$/, '').length * 3) / 4)
 }
 
-export async function describeServiceAccount(account: ServiceAccount, describing: DescribeContext): Promise<string> {
+export async function describeServiceAccount(
+  account: ServiceAccount,
+  describing: DescribeContext,
+): Promise<Description> {
   const events = await eventsOf(account, describing)
   const out = head(account)
   const names = (account.imagePullSecrets ?? []).map(({ name = '' }) => name)
   if (names.length === 0) out.write(0, 'Image pull secrets:\t<none>\n')
   names.forEach((name, index) => out.write(0, `${index === 0 ? 'Image pull secrets:' : ' '.repeat(19)}\t${name}\n`))
   describeEvents(out, events, describing.now)
-  return out.toString()
+  return out
 }

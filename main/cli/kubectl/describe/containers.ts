@@ -76,7 +76,7 @@ function describeCommand(out: Description, { command, args }: Container): void {
   ] as const) {
     if (!words?.length) continue
     out.write(2, `${title}:\n`)
-    for (const word of words) for (const line of word.split('\n')) out.write(3, `${line}\n`)
+    for (const word of words) for (const line of word.split('\n')) out.data(3, `${line}\n`)
   }
 }
 
@@ -187,7 +187,7 @@ export function resourceValue(
 function describeMounts(out: Description, { volumeMounts = [], volumeDevices = [] }: Container): void {
   out.write(2, `Mounts:${volumeMounts.length === 0 ? '\t<none>' : ''}\n`)
   for (const mount of [...volumeMounts].sort((a, b) => compareBytes(a.mountPath, b.mountPath))) {
-    out.write(
+    out.data(
       3,
       `${mount.mountPath} from ${mount.name} (${mount.readOnly ? 'ro' : 'rw'}${mount.subPath ? `,path=${quote(mount.subPath)}` : ''})\n`,
     )
@@ -195,5 +195,5 @@ function describeMounts(out: Description, { volumeMounts = [], volumeDevices = [
   if (volumeDevices.length === 0) return
   out.write(2, `Devices:${volumeMounts.length === 0 ? '\t<none>' : ''}\n`)
   for (const device of [...volumeDevices].sort((a, b) => compareBytes(a.devicePath, b.devicePath)))
-    out.write(3, `${device.devicePath} from ${device.name}\n`)
+    out.data(3, `${device.devicePath} from ${device.name}\n`)
 }

@@ -2,6 +2,7 @@ import type { KubeObject } from '../../../api/machinery/object.ts'
 import type { CommandContext } from '../command.ts'
 import { requestJson } from '../resources/requests.ts'
 import type { ApiResource } from '../../common/connection/mapper.ts'
+import type { Description } from './description.ts'
 
 /** The context that a describer receives along with the object. */
 export interface DescribeContext {
@@ -18,7 +19,10 @@ export interface DescribeContext {
  * Returns the description of one object, ending with a newline. Throws StatusError if a required related object cannot
  * be read.
  */
-export type Describer<T extends KubeObject = KubeObject> = (object: T, describing: DescribeContext) => Promise<string>
+export type Describer<T extends KubeObject = KubeObject> = (
+  object: T,
+  describing: DescribeContext,
+) => Promise<Description>
 
 /** Lists objects page by page, like client-go's pager. `path` must have no query string. */
 export async function readList<T>(

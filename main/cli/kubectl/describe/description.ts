@@ -8,15 +8,40 @@ import { TabLines } from './tab-lines.ts'
 export class Description {
   #done = ''
   #text = ''
+  readonly #writes: { readonly text: string; readonly isData: boolean }[] = []
 
   /** The text may contain tabs and newlines. Only its first line is indented. */
   write(level: number, text: string): void {
-    this.#text += '  '.repeat(level) + escapeTerminal(text)
+    this.#add(level, text, false)
+  }
+
+  /** Like `write`, for a line that starts with the object's own text, which must not be taken for a key. */
+  data(level: number, text: string): void {
+    this.#add(level, text, true)
   }
 
   /** Writes the text and a newline, without indentation. */
   line(text: string): void {
-    this.#text += `${escapeTerminal(text)}\n`
+    this.#add(0, `${text}\n`, false)
+  }
+
+  #add(level: number, given: string, isData: boolean): void {
+    const text = '  '.repeat(level) + escapeTerminal(given)
+    this.#text += text
+    this.#writes.push({ text, isData })
+  }
+
+  /** Each line with its tabs, if a write began it. A line that began inside a write may be part of a value. */
+  ownLines(): (string | undefined)[] {
+    const own = new Set<number>()
+    const lines = ['']
+    for (const { text, isData } of this.#writes) {
+      if (lines.at(-1) === '' && !isData) own.add(lines.length - 1)
+      const parts = text.split('\n')
+      lines[lines.length - 1] += parts[0]!
+      for (const part of parts.slice(1)) lines.push(part)
+    }
+    return lines.map((line, index) => (own.has(index) ? line : undefined))
   }
 
   /** Aligns the text so far, and starts new column widths. */

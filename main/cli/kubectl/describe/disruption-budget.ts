@@ -7,7 +7,7 @@ import { describeEvents, eventsOf } from './events.ts'
 export async function describePodDisruptionBudget(
   budget: PodDisruptionBudget,
   describing: DescribeContext,
-): Promise<string> {
+): Promise<Description> {
   const { metadata, spec, status } = budget
   const events = await eventsOf(budget, describing)
   const out = new Description()
@@ -22,5 +22,5 @@ export async function describePodDisruptionBudget(
   out.write(2, `Desired:\t${status?.desiredHealthy ?? 0}\n`)
   out.write(2, `Total:\t${status?.expectedPods ?? 0}\n`)
   describeEvents(out, events, describing.now)
-  return out.toString()
+  return out
 }

@@ -8,7 +8,7 @@ import { describeEvents, eventsOf } from './events.ts'
 import { describeAnnotations, describeLabels } from './labels.ts'
 
 /** The fallback describer for kinds without their own. It prints every field, labelled from the field's name. */
-export async function describeGeneric(object: KubeObject, describing: DescribeContext): Promise<string> {
+export async function describeGeneric(object: KubeObject, describing: DescribeContext): Promise<Description> {
   const events = await eventsOf(object, describing)
   const out = new Description()
   out.write(0, `Name:\t${object.metadata.name}\n`)
@@ -17,7 +17,7 @@ export async function describeGeneric(object: KubeObject, describing: DescribeCo
   describeAnnotations(out, 'Annotations', object.metadata.annotations)
   describeFields(out, 0, object as unknown as Readonly<Record<string, unknown>>, '')
   describeEvents(out, events, describing.now)
-  return out.toString()
+  return out
 }
 
 const shownAbove = [
@@ -43,7 +43,7 @@ function describeFields(
       out.write(level, `${label}:\n`)
       for (const item of value as unknown[]) {
         if (isObject(item)) describeFields(out, level + 1, item, path)
-        else out.write(level + 1, `${plainText(item)}\n`)
+        else out.data(level + 1, `${plainText(item)}\n`)
       }
     } else if (isObject(value)) {
       out.write(level, `${label}:\n`)

@@ -16,7 +16,7 @@ import { describeEvents, eventsOf } from './events.ts'
 import { describeAnnotations, describeLabels } from './labels.ts'
 import { endpointsText, slicesOf } from './network.ts'
 
-export async function describeIngress(ingress: Ingress, describing: DescribeContext): Promise<string> {
+export async function describeIngress(ingress: Ingress, describing: DescribeContext): Promise<Description> {
   const { metadata, spec, status } = ingress
   const namespace = metadata.namespace ?? ''
   const events = await eventsOf(ingress, describing)
@@ -47,7 +47,7 @@ export async function describeIngress(ingress: Ingress, describing: DescribeCont
   if (rules.length === 0) out.write(1, `*\t*\t${fallback}\n`)
   describeAnnotations(out, 'Annotations', metadata.annotations)
   describeEvents(out, events, describing.now)
-  return out.toString()
+  return out
 }
 
 /** Formats a backend with its endpoints, such as `web:80 (10.244.1.2:80,…)`. */
@@ -75,7 +75,10 @@ async function backendText(
   }
 }
 
-export async function describeIngressClass(ingressClass: IngressClass, describing: DescribeContext): Promise<string> {
+export async function describeIngressClass(
+  ingressClass: IngressClass,
+  describing: DescribeContext,
+): Promise<Description> {
   const { metadata, spec } = ingressClass
   const events = await eventsOf(ingressClass, describing)
   const out = new Description()
@@ -90,10 +93,10 @@ export async function describeIngressClass(ingressClass: IngressClass, describin
     out.write(1, `Name:\t${spec.parameters.name}\n`)
   }
   describeEvents(out, events, describing.now)
-  return out.toString()
+  return out
 }
 
-export async function describeNetworkPolicy({ metadata, spec }: NetworkPolicy): Promise<string> {
+export async function describeNetworkPolicy({ metadata, spec }: NetworkPolicy): Promise<Description> {
   const out = new Description()
   out.write(0, `Name:\t${metadata.name}\n`)
   out.write(0, `Namespace:\t${metadata.namespace ?? ''}\n`)
@@ -128,7 +131,7 @@ export async function describeNetworkPolicy({ metadata, spec }: NetworkPolicy): 
     )
   } else out.write(1, 'Not affecting egress traffic\n')
   out.write(1, `Policy Types: ${types.join(', ') || '<none>'}\n`)
-  return out.toString()
+  return out
 }
 
 interface Rule {

@@ -12,7 +12,7 @@ import { Description, timeText } from './description.ts'
 import { readList, type DescribeContext } from './describer.ts'
 import { describeAnnotations, describeLabels } from './labels.ts'
 
-export async function describeNamespace(namespace: Namespace, describing: DescribeContext): Promise<string> {
+export async function describeNamespace(namespace: Namespace, describing: DescribeContext): Promise<Description> {
   const { metadata, status } = namespace
   const base = `/api/v1/namespaces/${metadata.name}`
   const quotas = await ifServed(readList<ResourceQuota>(describing, `${base}/resourcequotas`))
@@ -40,7 +40,7 @@ export async function describeNamespace(namespace: Namespace, describing: Descri
     out.write(0, '\n')
     describeRanges(out, ranges)
   }
-  return out.toString()
+  return out
 }
 
 /** Returns undefined if the server does not serve the resource (404). */
@@ -112,16 +112,16 @@ function describeLimits(out: Description, { spec }: LimitRange, prefix: string):
   }
 }
 
-export async function describeLimitRange(range: LimitRange): Promise<string> {
+export async function describeLimitRange(range: LimitRange): Promise<Description> {
   const out = new Description()
   out.write(0, `Name:\t${range.metadata.name}\n`)
   out.write(0, `Namespace:\t${range.metadata.namespace ?? ''}\n`)
   for (const line of rangeHeader) out.write(0, line)
   describeLimits(out, range, '')
-  return out.toString()
+  return out
 }
 
-export async function describeResourceQuota({ metadata, spec, status }: ResourceQuota): Promise<string> {
+export async function describeResourceQuota({ metadata, spec, status }: ResourceQuota): Promise<Description> {
   const out = new Description()
   out.write(0, `Name:\t${metadata.name}\n`)
   out.write(0, `Namespace:\t${metadata.namespace ?? ''}\n`)
@@ -135,5 +135,5 @@ export async function describeResourceQuota({ metadata, spec, status }: Resource
     const shown = used.format === hard.format ? used : quantityOf(valueOf(used), hard.format)
     out.write(0, `${name}\t${formatQuantity(shown)}\t${formatQuantity(hard)}\n`)
   }
-  return out.toString()
+  return out
 }

@@ -4,7 +4,7 @@ import { readList, type DescribeContext } from './describer.ts'
 import { describeEvents, eventsOf } from './events.ts'
 import { describeAnnotations, describeLabels, labelLine } from './labels.ts'
 
-export async function describeService(service: Service, describing: DescribeContext): Promise<string> {
+export async function describeService(service: Service, describing: DescribeContext): Promise<Description> {
   const { metadata, spec, status } = service
   const [slices, events] = await Promise.all([
     slicesOf(metadata.namespace ?? '', metadata.name, describing).catch(() => []),
@@ -46,7 +46,7 @@ export async function describeService(service: Service, describing: DescribeCont
     out.write(0, `LoadBalancer Source Ranges:\t${spec.loadBalancerSourceRanges.join(',')}\n`)
   if (spec?.trafficDistribution) out.write(0, `Traffic Distribution:\t${spec.trafficDistribution}\n`)
   describeEvents(out, events, describing.now)
-  return out.toString()
+  return out
 }
 
 /** Lists the EndpointSlices of a Service. */
@@ -81,7 +81,7 @@ export function endpointsText(slices: readonly EndpointSlice[], portName: string
   return more ? `${shown.join(',')} + ${count - 3} more...` : shown.join(',')
 }
 
-export async function describeEndpoints(endpoints: Endpoints, describing: DescribeContext): Promise<string> {
+export async function describeEndpoints(endpoints: Endpoints, describing: DescribeContext): Promise<Description> {
   const { metadata, subsets = [] } = endpoints
   const events = await eventsOf(endpoints, describing)
   const out = new Description()
@@ -102,10 +102,10 @@ export async function describeEndpoints(endpoints: Endpoints, describing: Descri
     out.write(0, '\n')
   }
   describeEvents(out, events, describing.now)
-  return out.toString()
+  return out
 }
 
-export async function describeEndpointSlice(slice: EndpointSlice, describing: DescribeContext): Promise<string> {
+export async function describeEndpointSlice(slice: EndpointSlice, describing: DescribeContext): Promise<Description> {
   const { metadata, addressType, ports, endpoints } = slice
   const events = await eventsOf(slice, describing)
   const out = new Description()
@@ -136,5 +136,5 @@ export async function describeEndpointSlice(slice: EndpointSlice, describing: De
     }
   }
   describeEvents(out, events, describing.now)
-  return out.toString()
+  return out
 }

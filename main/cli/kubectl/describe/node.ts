@@ -19,7 +19,7 @@ import { readList, type DescribeContext } from './describer.ts'
 import { describeEvents, searchEvents } from './events.ts'
 import { describeAnnotations, describeLabels, describeTaints } from './labels.ts'
 
-export async function describeNode(node: Node, describing: DescribeContext): Promise<string> {
+export async function describeNode(node: Node, describing: DescribeContext): Promise<Description> {
   const [pods, lease, events, slices] = await Promise.all([
     podsOf(node, describing),
     leaseOf(node, describing),
@@ -36,7 +36,7 @@ export async function describeNode(node: Node, describing: DescribeContext): Pro
   if (pods) describeLoad(out, node, pods, describing.now)
   else out.write(0, 'Pods:\tnot authorized\n')
   describeEvents(out, events, describing.now)
-  return out.toString()
+  return out
 }
 
 /** Lists the node's non-terminated pods. Returns undefined if the user may not list pods. */

@@ -11,7 +11,7 @@ import { describeAnnotations, describeLabels, describeTolerations } from './labe
 import { describeSchedulingGroup, describeSpreadConstraints } from './pod-template.ts'
 import { describeVolumes } from './volumes.ts'
 
-export async function describePod(pod: Pod, describing: DescribeContext): Promise<string> {
+export async function describePod(pod: Pod, describing: DescribeContext): Promise<Description> {
   // The kubelet records a static pod's events under its config hash, not under the mirror pod's UID.
   const uid = sourceUid(pod.metadata)
   const events = await searchEvents({ name: pod.metadata.name, namespace: pod.metadata.namespace, uid }, describing)
@@ -27,7 +27,7 @@ export async function describePod(pod: Pod, describing: DescribeContext): Promis
   describeSpreadConstraints(out, spec?.topologySpreadConstraints)
   describeSchedulingGroup(out, spec)
   describeEvents(out, events, describing.now)
-  return out.toString()
+  return out
 }
 
 function describeHead(out: Description, pod: Pod, now: number): void {

@@ -7,7 +7,7 @@ import { labelLine } from './labels.ts'
 export async function describePriorityClass(
   priorityClass: PriorityClass,
   describing: DescribeContext,
-): Promise<string> {
+): Promise<Description> {
   const events = await eventsOf(priorityClass, describing)
   const out = new Description()
   out.write(0, `Name:\t${priorityClass.metadata.name}\n`)
@@ -17,5 +17,5 @@ export async function describePriorityClass(
   out.write(0, `Description:\t${priorityClass.description ?? ''}\n`)
   out.write(0, `Annotations:\t${labelLine(priorityClass.metadata.annotations)}\n`)
   describeEvents(out, events, describing.now)
-  return out.toString()
+  return out
 }

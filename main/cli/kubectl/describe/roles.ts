@@ -3,7 +3,7 @@ import { compareBytes, listText } from '../../../api/machinery/go-text.ts'
 import { Description } from './description.ts'
 import { describeAnnotations, describeLabels } from './labels.ts'
 
-export async function describeRole(role: Role | ClusterRole): Promise<string> {
+export async function describeRole(role: Role | ClusterRole): Promise<Description> {
   const out = new Description()
   out.write(0, `Name:\t${role.metadata.name}\n`)
   describeLabels(out, 'Labels', role.metadata.labels)
@@ -19,7 +19,7 @@ export async function describeRole(role: Role | ClusterRole): Promise<string> {
       `${resourceText(resources, apiGroups)}\t${listText(nonResourceURLs)}\t${listText(resourceNames)}\t${listText(verbs)}\n`,
     )
   }
-  return out.toString()
+  return out
 }
 
 /** Splits rules to one per resource, group and name (or per URL and verb), merges their verbs, and sorts them. */
@@ -61,7 +61,7 @@ export function resourceText([resource = '']: readonly string[], [group = '']: r
   return `${name}${group === '' ? '' : `.${group}`}${sub.length > 0 ? `/${sub.join('/')}` : ''}`
 }
 
-export async function describeRoleBinding(binding: RoleBinding | ClusterRoleBinding): Promise<string> {
+export async function describeRoleBinding(binding: RoleBinding | ClusterRoleBinding): Promise<Description> {
   const out = new Description()
   out.write(0, `Name:\t${binding.metadata.name}\n`)
   describeLabels(out, 'Labels', binding.metadata.labels)
@@ -73,5 +73,5 @@ export async function describeRoleBinding(binding: RoleBinding | ClusterRoleBind
   out.write(1, 'Kind\tName\tNamespace\n')
   out.write(1, '----\t----\t---------\n')
   for (const { kind, name, namespace = '' } of binding.subjects ?? []) out.write(1, `${kind}\t${name}\t${namespace}\n`)
-  return out.toString()
+  return out
 }

@@ -13,7 +13,7 @@ function heading({ metadata }: KubeObject): Description {
   return out
 }
 
-export async function describeServiceCidr(range: ServiceCIDR, describing: DescribeContext): Promise<string> {
+export async function describeServiceCidr(range: ServiceCIDR, describing: DescribeContext): Promise<Description> {
   const out = heading(range)
   const conditions = range.status?.conditions ?? []
   out.line(`CIDRs:\t${range.spec?.cidrs?.join(', ') ?? ''}`)
@@ -25,10 +25,10 @@ export async function describeServiceCidr(range: ServiceCIDR, describing: Descri
   for (const { type, status, lastTransitionTime, reason, message } of conditions)
     out.write(1, `${type}\t${status}\t${timeText(lastTransitionTime)}\t${reason}\t${message}\n`)
   describeEvents(out, await eventsOf(range, describing), describing.now)
-  return out.toString()
+  return out
 }
 
-export async function describeIpAddress(address: IPAddress, describing: DescribeContext): Promise<string> {
+export async function describeIpAddress(address: IPAddress, describing: DescribeContext): Promise<Description> {
   const out = heading(address)
   if (address.spec?.parentRef) {
     const { group = '', resource, namespace = '', name } = address.spec.parentRef
@@ -37,5 +37,5 @@ export async function describeIpAddress(address: IPAddress, describing: Describe
     )
   }
   describeEvents(out, await eventsOf(address, describing), describing.now)
-  return out.toString()
+  return out
 }

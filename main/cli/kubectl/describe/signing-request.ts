@@ -24,7 +24,7 @@ const subjectTitles = {
 export async function describeSigningRequest(
   object: CertificateSigningRequest,
   describing: DescribeContext,
-): Promise<string> {
+): Promise<Description> {
   const { metadata, spec } = object
   const events = await eventsOf(object, describing)
   const { subject, dnsNames, emailAddresses, uris, ipAddresses } = parsed(spec.request)
@@ -41,7 +41,8 @@ export async function describeSigningRequest(
   if (spec.signerName) out.line(`Signer:\t${spec.signerName}`)
   if (spec.expirationSeconds !== undefined)
     out.line(`Requested Duration:\t${humanDuration(spec.expirationSeconds * 1_000)}`)
-  out.line(`Status:\t${statusText(object)}\nSubject:`)
+  out.line(`Status:\t${statusText(object)}`)
+  out.line('Subject:')
   list('Common Name', [valuesOf('CN').at(-1) ?? ''])
   list('Serial Number', [valuesOf('serialNumber').at(-1) ?? ''])
   for (const [type, title] of Object.entries(subjectTitles)) list(title, valuesOf(type))
@@ -54,7 +55,7 @@ export async function describeSigningRequest(
   if (Object.values(names).flat().length > 0) out.line('Subject Alternative Names:')
   for (const [title, values] of Object.entries(names)) list(title, values)
   describeEvents(out, events, describing.now)
-  return out.toString()
+  return out
 }
 
 function parsed(request: string): CertificateRequest {

@@ -12,7 +12,7 @@ import { describePersistentSource } from './volumes.ts'
 export async function describePersistentVolumeClaim(
   claim: PersistentVolumeClaim,
   describing: DescribeContext,
-): Promise<string> {
+): Promise<Description> {
   const { metadata, status } = claim
   const [events, pods] = await Promise.all([
     eventsOf(claim, describing),
@@ -51,10 +51,13 @@ export async function describePersistentVolumeClaim(
       )
   }
   describeEvents(out, events, describing.now)
-  return out.toString()
+  return out
 }
 
-export async function describePersistentVolume(volume: PersistentVolume, describing: DescribeContext): Promise<string> {
+export async function describePersistentVolume(
+  volume: PersistentVolume,
+  describing: DescribeContext,
+): Promise<Description> {
   const { metadata, spec, status } = volume
   const events = await eventsOf(volume, describing)
   const out = new Description()
@@ -77,7 +80,7 @@ export async function describePersistentVolume(volume: PersistentVolume, describ
   out.write(0, 'Source:\n')
   describePersistentSource(out, volume)
   describeEvents(out, events, describing.now)
-  return out.toString()
+  return out
 }
 
 function describeAffinity(out: Description, { spec }: PersistentVolume): void {
@@ -96,7 +99,10 @@ function describeAffinity(out: Description, { spec }: PersistentVolume): void {
   })
 }
 
-export async function describeStorageClass(storageClass: StorageClass, describing: DescribeContext): Promise<string> {
+export async function describeStorageClass(
+  storageClass: StorageClass,
+  describing: DescribeContext,
+): Promise<Description> {
   const { metadata } = storageClass
   const events = await eventsOf(storageClass, describing)
   const isDefault = [
@@ -112,7 +118,7 @@ export async function describeStorageClass(storageClass: StorageClass, describin
   out.write(0, `AllowVolumeExpansion:\t${booleanText(storageClass.allowVolumeExpansion)}\n`)
   const options = storageClass.mountOptions ?? []
   out.write(0, options.length === 0 ? 'MountOptions:\t<none>\n' : 'MountOptions:\n')
-  for (const option of options) out.write(1, `${option}\n`)
+  for (const option of options) out.data(1, `${option}\n`)
   if (storageClass.reclaimPolicy) out.write(0, `ReclaimPolicy:\t${storageClass.reclaimPolicy}\n`)
   if (storageClass.volumeBindingMode) out.write(0, `VolumeBindingMode:\t${storageClass.volumeBindingMode}\n`)
   if (storageClass.allowedTopologies) {
@@ -128,5 +134,5 @@ export async function describeStorageClass(storageClass: StorageClass, describin
     })
   }
   describeEvents(out, events, describing.now)
-  return out.toString()
+  return out
 }

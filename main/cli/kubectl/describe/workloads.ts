@@ -46,7 +46,7 @@ function describeConditions(out: Description, conditions: readonly Condition[] |
   for (const { type, status, reason = '' } of conditions) out.write(1, `${type} \t${status}\t${reason}\n`)
 }
 
-export async function describeDeployment(deployment: Deployment, describing: DescribeContext): Promise<string> {
+export async function describeDeployment(deployment: Deployment, describing: DescribeContext): Promise<Description> {
   const { metadata, spec, status } = deployment
   const [events, sets] = await Promise.all([eventsOf(deployment, describing), replicaSetsOf(deployment, describing)])
   const out = new Description()
@@ -74,7 +74,7 @@ export async function describeDeployment(deployment: Deployment, describing: Des
     out.write(0, `NewReplicaSet:\t${replicaSetsText(sets.current ? [sets.current] : [])}\n`)
   }
   describeEvents(out, events, describing.now)
-  return out.toString()
+  return out
 }
 
 /** Returns the Deployment's current and old ReplicaSets, or undefined if they cannot be listed. */
@@ -109,7 +109,7 @@ function replicaSetsText(sets: readonly ReplicaSet[]): string {
   )
 }
 
-export async function describeReplicaSet(set: ReplicaSet, describing: DescribeContext): Promise<string> {
+export async function describeReplicaSet(set: ReplicaSet, describing: DescribeContext): Promise<Description> {
   const { metadata, spec, status } = set
   const counts = await podCounts(set, formatSelector(selectorOf(spec?.selector)), describing).catch(
     (error: Error) => `error in fetching pods: ${error.message}`,
@@ -126,13 +126,13 @@ export async function describeReplicaSet(set: ReplicaSet, describing: DescribeCo
   describePodTemplate(out, spec?.template)
   describeConditions(out, status?.conditions)
   describeEvents(out, events, describing.now)
-  return out.toString()
+  return out
 }
 
 export async function describeReplicationController(
   controller: ReplicationController,
   describing: DescribeContext,
-): Promise<string> {
+): Promise<Description> {
   const { metadata, spec, status } = controller
   const counts = await podCounts(controller, formatSelector(selectorFromSet(spec?.selector)), describing)
   const events = await eventsOf(controller, describing)
@@ -146,10 +146,10 @@ export async function describeReplicationController(
   describePodTemplate(out, spec?.template)
   describeConditions(out, status?.conditions)
   describeEvents(out, events, describing.now)
-  return out.toString()
+  return out
 }
 
-export async function describeDaemonSet(set: DaemonSet, describing: DescribeContext): Promise<string> {
+export async function describeDaemonSet(set: DaemonSet, describing: DescribeContext): Promise<Description> {
   const { metadata, spec, status } = set
   const selector = formatSelector(selectorOf(spec?.selector))
   const counts = await podCounts(set, selector, describing)
@@ -168,10 +168,10 @@ export async function describeDaemonSet(set: DaemonSet, describing: DescribeCont
   out.write(0, `Pods Status:\t${counts}\n`)
   describePodTemplate(out, spec?.template)
   describeEvents(out, events, describing.now)
-  return out.toString()
+  return out
 }
 
-export async function describeStatefulSet(set: StatefulSet, describing: DescribeContext): Promise<string> {
+export async function describeStatefulSet(set: StatefulSet, describing: DescribeContext): Promise<Description> {
   const { metadata, spec, status } = set
   const selector = formatSelector(selectorOf(spec?.selector))
   const counts = await podCounts(set, selector, describing)
@@ -202,5 +202,5 @@ export async function describeStatefulSet(set: StatefulSet, describing: Describe
   describePodTemplate(out, spec?.template)
   describeClaimTemplates(out, spec?.volumeClaimTemplates)
   describeEvents(out, events, describing.now)
-  return out.toString()
+  return out
 }

@@ -4,6 +4,7 @@ import { CliError, Interrupted } from '../../common/cli-error.ts'
 import type { CommandContext } from '../command.ts'
 import { watchUntil } from '../resources/watch-until.ts'
 import { readLog } from './log-stream.ts'
+import { labelled } from '../../common/marks/labelled.ts'
 
 /**
  * Waits until the pod satisfies the condition, and returns it. Throws if the pod is deleted or `timeoutMs` expires (0
@@ -66,7 +67,9 @@ export async function attachOrShowLog(
     } catch (error) {
       if (error instanceof Interrupted || (error instanceof CliError && error.exitCode > 1)) throw error
       context.streams.err(
-        `warning: couldn't attach to pod/${pod.metadata.name}, falling back to streaming logs: ${(error as Error).message}\n`,
+        ...labelled(
+          `warning: couldn't attach to pod/${pod.metadata.name}, falling back to streaming logs: ${(error as Error).message}\n`,
+        ),
       )
     }
   }

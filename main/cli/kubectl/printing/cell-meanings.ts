@@ -72,7 +72,7 @@ function builtInReader(subject: TableSubject, heading: string, headings: readonl
     case 'PersistentVolume STORAGECLASS':
       return namesOf(storageClassType)
     case 'PersistentVolume CLAIM':
-      return (text) => objectMeaning(claimType, { namespace: text.split('/')[0], name: text.split('/')[1] })
+      return claimOf
     case 'Event TYPE':
     case 'Event REASON':
       return (_, row) => eventMeaning(row[headings.indexOf('TYPE')])
@@ -88,6 +88,12 @@ function builtInReader(subject: TableSubject, heading: string, headings: readonl
     default:
       return undefined
   }
+}
+
+/** Reads `NAMESPACE/NAME`. */
+export function claimOf(text: string): SpanMeaning | undefined {
+  const [namespace, name] = text.split('/')
+  return objectMeaning(claimType, { namespace, name })
 }
 
 /** Tones `1/3`, or a condition's `True`. A full count stays plain. */
@@ -112,7 +118,7 @@ function podReader(heading: string, headings: readonly string[]): CellReader {
 }
 
 /** Reads `pod/web` or `Deployment/web`, which names an object in the namespace of the row. */
-function referenceReader(served: readonly ApiResource[]): CellReader {
+export function referenceReader(served: readonly ApiResource[]): CellReader {
   const resourceOf = memoized((word: string) => served.find(({ kind }) => kind.toLowerCase() === word))
   return (text, _, { namespace }) => {
     const [word = '', name] = text.split('/')

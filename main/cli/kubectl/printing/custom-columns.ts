@@ -5,7 +5,7 @@ import { plainText } from './plain-text.ts'
 import { TabWriter } from '../../common/tab-writer.ts'
 import { withMistake, wrongForm } from '../../common/mistake.ts'
 import { objectMeaning } from '../../common/marks/meanings.ts'
-import { toned, type Printed } from '../../common/marks/printed.ts'
+import type { Printed } from '../../common/marks/printed.ts'
 
 /** The printer for `-o custom-columns=NAME:.metadata.name,…`. */
 export function customColumns(spec: string, noHeaders: boolean): (objects: readonly KubeObject[]) => Printed {
@@ -52,11 +52,7 @@ interface Column {
 function printerOf(columns: readonly Column[], noHeaders: boolean): (objects: readonly KubeObject[]) => Printed {
   const writer = new TabWriter()
   // A watch calls the printer many times, but prints the header only once.
-  if (!noHeaders)
-    writer.row(
-      columns.map((column) => column.header),
-      () => columns.map(() => toned('muted')),
-    )
+  if (!noHeaders) writer.headings(columns.map((column) => column.header))
   return (objects) => {
     for (const object of objects) {
       const cells = columns.map(({ path }) => {

@@ -100,7 +100,6 @@ function formatPrinter(context: CommandContext, known: readonly string[]): Objec
   const allowMissing = !flags.has('allow-missing-template-keys') || flags.bool('allow-missing-template-keys')
   const clean = (object: KubeObject): KubeObject =>
     flags.has('show-managed-fields') && flags.bool('show-managed-fields') ? object : withoutManagedFields(object)
-  const isStored = !isLocal(context) && (!flags.has('dry-run') || flags.text('dry-run') === 'none')
   let printed = 0
   switch (format) {
     case 'json':
@@ -108,7 +107,7 @@ function formatPrinter(context: CommandContext, known: readonly string[]): Objec
     case 'yaml':
       return (object) => joined([printed++ > 0 ? '---\n' : '', markedYaml(clean(object))])
     case 'name':
-      return (object) => joined(itemsOf(object).flatMap((item) => [isStored ? linkedName(item) : nameOf(item), '\n']))
+      return (object) => joined(itemsOf(object).flatMap((item) => [linkedName(context, item), '\n']))
     case 'kyaml':
       return (object) => [printKyaml(clean(object))]
     case 'jsonpath':
@@ -194,19 +193,24 @@ export function operationPrinter(
   context: CommandContext,
   operation: string,
   dryRun: DryRun = 'none',
+  { isDeleted = false } = {},
 ): (object: KubeObject) => void {
   const print = objectPrinter(context, objectFormats)
   const suffix = `${operation === '' ? '' : ` ${operation}`}${dryRun === 'client' ? ' (dry run)' : dryRun === 'server' ? ' (server dry run)' : ''}`
-  const isLinked = dryRun === 'none' && !isLocal(context) && operation !== 'pruned'
-  return (object) =>
-    context.streams.out(...(print?.(object) ?? joined([isLinked ? linkedName(object) : nameOf(object), suffix, '\n'])))
+  return (object) => {
+    const printed = print?.(object) ?? joined([linkedName(context, object), suffix, '\n'])
+    if (isDeleted) context.streams.out(printed[0])
+    else context.streams.out(...printed)
+  }
 }
 
-const isLocal = ({ flags }: CommandContext): boolean => flags.has('local') && flags.bool('local')
-
-/** `nameOf`, as a link to the object. */
-export const linkedName = (object: KubeObject): Printed =>
-  marked(nameOf(object), () => objectMeaning(object, object.metadata))
+/** `nameOf`, as a link to the object unless the command stores nothing. */
+export const linkedName = ({ flags }: CommandContext, object: KubeObject): Printed =>
+  marked(nameOf(object), () => {
+    const isLocal = flags.has('local') && flags.bool('local')
+    const isDryRun = flags.has('dry-run') && flags.text('dry-run') !== 'none'
+    return isLocal || isDryRun ? undefined : objectMeaning(object, object.metadata)
+  })
 
 function itemsOf(object: KubeObject): KubeObject[] {
   const list = object as KubeObject & { items?: KubeObject[] }

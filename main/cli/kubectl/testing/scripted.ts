@@ -7,6 +7,7 @@ import type { WebSocketConnection } from '../../common/connection/web-socket.ts'
 import type { Environment } from '../../streams.ts'
 import { localMachine } from '../local-machine.node.ts'
 import { runKubectl } from '../run.ts'
+import { checkedSpans } from '../../../../test/support/spans.ts'
 
 /** A scripted server's responses to `GET path`: an object, plain text such as a log, or a Status with its code. */
 export type Answers = Readonly<Record<string, unknown>>
@@ -45,9 +46,16 @@ export async function runScripted({
 }: ScriptedRun): Promise<Printed> {
   let stdout = ''
   let stderr = ''
+  const marked: Parameters<typeof checkedSpans>[] = []
+  // It takes marks, so that the real kubectl's recorded output proves that they change no byte.
+  const checked = (...[data, spans]: Parameters<Streams['out']>): string => {
+    const text = typeof data === 'string' ? data : new TextDecoder().decode(data)
+    if (spans) marked.push([text, spans()])
+    return text
+  }
   const streams: Streams = {
-    out: (text) => void (stdout += typeof text === 'string' ? text : new TextDecoder().decode(text)),
-    err: (text) => void (stderr += text),
+    out: (text, spans) => void (stdout += checked(text, spans)),
+    err: (text, spans) => void (stderr += checked(text, spans)),
     readInput: async () => new TextEncoder().encode(input),
     onInput(data, end) {
       if (input !== '') data(new TextEncoder().encode(input))
@@ -84,6 +92,7 @@ export async function runScripted({
     plainFiles: async () => undefined,
   }
   const code = await runKubectl(rootCommand, argv, streams, environment, connector)
+  for (const write of marked) checkedSpans(...write)
   return { stdout, stderr, code }
 }
 

@@ -3,6 +3,7 @@ import { CliError } from '../../../common/cli-error.ts'
 import type { Command, CommandContext } from '../../command.ts'
 import { createFlags, createGenerated, nameArgument } from './create.ts'
 import { missingFlag, withMistake } from '../../../common/mistake.ts'
+import { labelled } from '../../../common/marks/labelled.ts'
 
 export interface PolicyRule {
   verbs: string[]
@@ -74,7 +75,7 @@ export async function resourceRules(context: CommandContext): Promise<PolicyRule
   const wanted = flags.list('resource').includes('*') ? ['*'] : flags.list('resource')
   if (verbs.length === 0) throw withMistake(new CliError('at least one verb must be specified'), missingFlag('verb'))
   for (const verb of verbs)
-    if (!knownVerbs.has(verb)) streams.err(`Warning: '${verb}' is not a standard resource verb\n`)
+    if (!knownVerbs.has(verb)) streams.err(...labelled(`Warning: '${verb}' is not a standard resource verb\n`))
   if (wanted.length === 0)
     throw withMistake(new CliError('at least one resource must be specified'), missingFlag('resource'))
   const groups = new Map<string, string[]>()

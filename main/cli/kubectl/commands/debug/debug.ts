@@ -16,6 +16,7 @@ import { profiledContainer, profiledNodeSpec, profileNamed } from './profiles.ts
 import { fileLines } from '../../../common/file-text.ts'
 import { schemaOf } from '../../../../api/machinery/schema.ts'
 import { applyStrategicMergePatch } from '../../../../api/machinery/strategic-merge-patch.ts'
+import { labelled } from '../../../common/marks/labelled.ts'
 
 const pair = (value: string): string | undefined =>
   /^[^=]+=/.test(value) ? undefined : `${value} must be formatted as key=value`
@@ -142,7 +143,9 @@ function warnOfNonRoot({ streams }: CommandContext, pod: Pod, container: Contain
   const { runAsUser, privileged, capabilities } = container?.securityContext ?? {}
   if (!pod.spec?.securityContext?.runAsUser || runAsUser === 0 || (!privileged && !capabilities?.add?.length)) return
   streams.err(
-    'Warning: Non-root user is configured for the entire target Pod, and some capabilities granted by debug profile may not work. Please consider using "--custom" with a custom profile that specifies "securityContext.runAsUser: 0".\n',
+    ...labelled(
+      'Warning: Non-root user is configured for the entire target Pod, and some capabilities granted by debug profile may not work. Please consider using "--custom" with a custom profile that specifies "securityContext.runAsUser: 0".\n',
+    ),
   )
 }
 
@@ -304,7 +307,7 @@ async function attachTo(context: CommandContext, { pod, container }: Debugged): 
     const waiting = state?.waiting?.message
     if (waiting && waiting !== lastMessage && !quiet) {
       lastMessage = waiting
-      streams.err(`Warning: container ${container}: ${waiting}\n`)
+      streams.err(...labelled(`Warning: container ${container}: ${waiting}\n`))
     }
     return state?.running !== undefined || state?.terminated !== undefined
   })

@@ -22,6 +22,7 @@ import {
 } from './history.ts'
 import { rolloutStatus, type Workload } from './status.ts'
 import { withMistake, wrongArguments } from '../../../common/mistake.ts'
+import { labelled } from '../../../common/marks/labelled.ts'
 
 const selectorFlag: Flag = {
   name: 'selector',
@@ -252,7 +253,9 @@ const undo: Command = {
         throw unsupported(info, 'rollbacker', 'rollbacker')
       if (info.object.metadata?.annotations?.[lastAppliedAnnotation] !== undefined) {
         streams.err(
-          `Warning: resource ${info.resource.plural}/${info.name} was previously managed with 'kubectl apply'. Rolling back will not update the ${lastAppliedAnnotation} annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.\n`,
+          ...labelled(
+            `Warning: resource ${info.resource.plural}/${info.name} was previously managed with 'kubectl apply'. Rolling back will not update the ${lastAppliedAnnotation} annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.\n`,
+          ),
         )
       }
       if (info.resource.kind !== 'Deployment') return undoStored(context, info)

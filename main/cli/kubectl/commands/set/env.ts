@@ -14,6 +14,7 @@ import {
 } from './pod-template.ts'
 import { fileLines } from '../../../common/file-text.ts'
 import { listVariables } from './env-list.ts'
+import { labelled } from '../../../common/marks/labelled.ts'
 
 export const setEnvCommand: Command = {
   name: 'env',
@@ -90,7 +91,9 @@ export const setEnvCommand: Command = {
         )
       ) {
         streams.err(
-          `Warning: ${info.resource.kind}/${info.name} does not have any containers matching ${JSON.stringify(flags.text('containers'))}\n`,
+          ...labelled(
+            `Warning: ${info.resource.kind}/${info.name} does not have any containers matching ${JSON.stringify(flags.text('containers'))}\n`,
+          ),
         )
       }
       return changed
@@ -164,7 +167,7 @@ async function importedVariables(context: CommandContext): Promise<EnvVar[]> {
   return keys.map((key) => {
     const reference = { name: source.metadata?.name ?? '', key }
     const variable = key.replace(/[^A-Za-z0-9]/g, '_').toUpperCase()
-    if (variable !== key) context.streams.err(`Warning: key ${key} transferred to ${variable}\n`)
+    if (variable !== key) context.streams.err(...labelled(`Warning: key ${key} transferred to ${variable}\n`))
     return {
       name: variable,
       valueFrom: resource.kind === 'ConfigMap' ? { configMapKeyRef: reference } : { secretKeyRef: reference },
