@@ -152,10 +152,10 @@ test('a Deployment is lit in each view, also after a reload, and the click opens
   }
   await controlClick()
   await inspector().filter({ hasText: 'Deployment' }).waitFor()
+  await page.setViewportSize({ width: 1600, height: 900 })
 })
 
 test('an object that is gone says so', async () => {
-  await page.setViewportSize({ width: 900, height: 700 })
   await enter('k get cm old; k delete cm old >/dev/null')
   await pointAt('old')
   await cardSays('It no longer exists.')
@@ -170,13 +170,12 @@ test('printed and overwritten text is no link to an object, and web links work',
   )
   for (const [word, row] of [['HIDDEN'], ['web', '2/2']] as const) {
     await pointAt(word, row)
-    await controlClick()
     expect(await page.locator('.link-box').count()).toBe(0)
   }
   await pointAt('web-link')
   await page.locator('.xterm[title*="https://example.com/a"]').waitFor()
   expect(await page.locator('.link-box').count()).toBe(0)
-  await pointAt('0/1', 'HIDDEN')
+  // The rest of the row keeps its link, whichever state the pod is in by now.
   await pointAt('Image', 'HIDDEN')
   await page.locator('.link-box.state').waitFor()
   expect(errors).toEqual([])

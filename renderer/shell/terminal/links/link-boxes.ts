@@ -20,6 +20,7 @@ export interface LinkBoxes {
   readonly line: Box
   /** The right edge of the table around the line. */
   readonly tableRight: number
+  readonly screenTop: number
 }
 
 /** About as many rows as a card reaches above and below its own. */
@@ -47,11 +48,17 @@ export function boxesOf(terminal: Terminal, spans: SpanIndex, link: ScreenLink):
   const own = boxes(rangeOf(terminal, link))
   if (!own[0]) return undefined
   const { firstRow, lastRow } = link.line
-  const near = spans.read(firstRow - nearRows, lastRow + nearRows).filter((line) => linksOf(line).length > 0)
+  const near = spans
+    .read(
+      Math.max(firstRow - nearRows, buffer.viewportY),
+      Math.min(lastRow + nearRows, buffer.viewportY + terminal.rows - 1),
+    )
+    .filter((line) => linksOf(line).length > 0)
   return {
     link: own,
     line: { left: own[0].left, right: rightOf(link.line), top: y(firstRow), bottom: y(lastRow + 1) },
     tableRight: Math.max(...near.map(rightOf)),
+    screenTop: grid.top,
   }
 }
 
@@ -65,13 +72,13 @@ const margin = 8
 
 /** Places a card beside the table, or else beside the line, or else under or over the line. */
 export function placeBeside(
-  { line, tableRight }: Omit<LinkBoxes, 'link'>,
+  { line, tableRight, screenTop }: Omit<LinkBoxes, 'link'>,
   card: Size,
   window: Size,
 ): Pick<Box, 'left' | 'top'> {
   const edge = [tableRight, line.right].find((right) => right + gap + card.width + margin <= window.width)
   if (edge !== undefined) {
-    const centred = (line.top + line.bottom - card.height) / 2
+    const centred = Math.max(screenTop, (line.top + line.bottom - card.height) / 2)
     return { left: edge + gap, top: Math.max(margin, Math.min(centred, window.height - margin - card.height)) }
   }
   // At the line's end it leaves the names in the rows around free.

@@ -40,7 +40,7 @@ test('the keys reach each link by row and column, across unmarked output', async
 test('a card stands beside the table, or else beside its line, and never on the line', () => {
   const line = { left: 100, right: 400, top: 680, bottom: 700 }
   const place = (tableRight: number, width: number) =>
-    placeBeside({ line, tableRight }, { width: 300, height: 80 }, { width, height: 716 })
+    placeBeside({ line, tableRight, screenTop: 400 }, { width: 300, height: 80 }, { width, height: 716 })
   expect(place(600, 1366)).toEqual({ left: 624, top: 628 })
   expect(place(1300, 1366)).toEqual({ left: 424, top: 628 })
   expect(place(600, 700).top + 80).toBeLessThanOrEqual(line.top)

@@ -25,11 +25,12 @@ export function useFocusedLink(terminal: Terminal, spans: SpanIndex, open: (link
   function focus(next: ScreenLink, keepsColumn = false): void {
     const { firstRow, lastRow } = next.line
     const buffer = terminal.buffer.normal
+    const covered = link.value && firstRow < link.value.line.firstRow ? coveredRows : 0
     marker?.dispose()
     marker = terminal.registerMarker(firstRow - cursorRow(buffer))
     link.value = next
     if (!keepsColumn) column = next.at
-    if (firstRow < buffer.viewportY + coveredRows) terminal.scrollToLine(Math.max(0, firstRow - coveredRows))
+    if (firstRow < buffer.viewportY + covered) terminal.scrollToLine(Math.max(0, firstRow - covered))
     else if (lastRow >= buffer.viewportY + terminal.rows) terminal.scrollToLine(lastRow - terminal.rows + 1)
   }
 

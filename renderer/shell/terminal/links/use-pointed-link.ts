@@ -12,7 +12,7 @@ export function usePointedLink(
   open: (link: ScreenLink) => void,
 ): Readonly<Ref<ScreenLink | undefined>> {
   const hovered = shallowRef<ScreenLink>()
-  /** False while the user types or selects, when rows pass under a pointer that points at nothing. */
+  /** False from a key or a click until the pointer moves, because rows then pass under a pointer that is at rest. */
   const isPointing = ref(false)
 
   // xterm.js keeps a row's links until the pointer visits another row, so each use finds its link again.
@@ -37,6 +37,7 @@ export function usePointedLink(
   const options = { capture: true, passive: true }
   const isOver = ({ target }: Event): boolean => terminal.element?.contains(target as Node) ?? false
   useEventListener('mousemove', (event) => (isPointing.value = event.buttons === 0 && isOver(event)), options)
+  useEventListener('mousedown', () => (isPointing.value = false), options)
   useEventListener('keydown', (event) => isModifier(event) || (isPointing.value = false), options)
 
   return computed(() => (isPointing.value ? hovered.value : undefined))
