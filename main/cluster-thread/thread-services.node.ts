@@ -11,6 +11,7 @@ import type { TimeCalls, TimeStreams } from '../../preload/contract/time.ts'
 import type { RoutingCalls, RoutingStreams } from '../../preload/contract/routing.ts'
 import type { TrafficCalls, TrafficStreams } from '../../preload/contract/traffic.ts'
 import { listenAnatomy } from '../explain/story/anatomy/feed.node.ts'
+import { explainLine } from '../explain/story/anatomy/line/service.node.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { fileSources, labSnapshot, storySnapshots } from '../cluster/lab-snapshot.ts'
 import { listenCommands, listenKeys, listenRecords, listenStory, listenWork } from '../explain/story/history-feed.ts'
@@ -84,6 +85,7 @@ export function threadServices(cluster: Cluster): ThreadServices {
       'etcd.range': (range) => readEtcd(cluster, range),
       'etcd.history': (wanted) => readHistory(cluster, wanted),
       'observe.callStory': ({ key }) => keptCallStory(cluster, key),
+      'observe.line': (query) => explainLine(cluster, query),
       'observe.rootOf': ({ spanId }) => ({ rootId: observer.rootOf(spanId) }),
       'observe.noteList': () => cluster.kernel.notes.list(),
       'packet.trace': (request) =>

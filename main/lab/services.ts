@@ -118,6 +118,7 @@ export function labServices(
       'etcd.range': relayCall('etcd.range'),
       'etcd.history': relayCall('etcd.history'),
       'observe.callStory': relayCall('observe.callStory'),
+      'observe.line': relayCall('observe.line'),
       'observe.rootOf': relayCall('observe.rootOf'),
       // A note from a task's set-up could name the fault.
       'observe.noteList': () => (current.lab.options.exam ? noNotes : thread().call('observe.noteList', null)),

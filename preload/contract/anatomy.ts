@@ -3,8 +3,8 @@
 export interface CommandPart {
   /** As the command got it. A flag's separate value is a second word. Empty for a required flag that is missing. */
   readonly words: readonly string[]
-  /** `unread` is a word that no declaration explains, such as one after an unknown command. */
-  readonly role: 'program' | 'command' | 'argument' | 'flag' | 'unread'
+  /** `shell` is an operator or a redirection. `unread` is a word that no declaration explains. */
+  readonly role: 'program' | 'command' | 'argument' | 'flag' | 'shell' | 'unread'
   /** A flag's long name, or an argument's placeholder in the usage line. */
   readonly label: string
   readonly help: string
@@ -12,6 +12,36 @@ export interface CommandPart {
   readonly problem?: string
   /** Replaces `words` until the user asks for secret values. */
   readonly maskedWords?: readonly string[]
+}
+
+/** A part of a line that has not run. Its secret values are masked. */
+export interface LinePart extends CommandPart {
+  /** Shown in place of `words`: the part as it was typed, with its quotes. */
+  readonly text?: string | undefined
+  /** In UTF-16 units of the edited line. Negative on the earlier lines of a continued command. */
+  readonly start: number
+  readonly end: number
+}
+
+export interface LineEffect {
+  readonly kind: 'reads' | 'changes' | 'unknown'
+  /** Marked text. */
+  readonly text: string
+}
+
+export interface LineAnatomy {
+  /** In the order of the line. The parts of `$(…)` lie inside the word that holds it. */
+  readonly parts: readonly LinePart[]
+  /** One that `reads`, or else everything that the line would or might change. */
+  readonly effects: readonly LineEffect[]
+  /** Such as that the line is not finished. */
+  readonly remark?: string | undefined
+}
+
+export interface LineQuery {
+  /** The `shell` of the prompt's mark. */
+  readonly shell: string
+  readonly text: string
 }
 
 export interface SentRequest {
@@ -63,6 +93,11 @@ export interface AnatomyQuery {
   readonly commandId: string
   /** The present if absent. */
   readonly at?: number
+}
+
+export interface AnatomyCalls {
+  /** Explains a line without running it, and changes nothing in the lab. Null if the shell has ended, or is an exam's. */
+  'observe.line': { readonly argument: LineQuery; readonly result: LineAnatomy | null }
 }
 
 export interface AnatomyStreams {

@@ -102,6 +102,7 @@ const declared = {
   'terminal.maximise': { title: 'Maximise or restore the terminal', keys: ['mod+shift+Enter'] },
   'terminal.leave': { title: 'Leave or enter the terminal', keys: ['mod+shift+j'], macKeys: ['mod+j'] },
   'terminal.focus': keyOnly('Focus the terminal', '`'),
+  'terminal.explainLine': { title: 'Explain the typed line', keys: ['mod+shift+e'] },
   'terminal.explain': { title: 'Look closer at the last command', keys: ['mod+.'] },
   'terminal.correct': { title: "Type a hint's correction", keys: ['mod+shift+y'] },
 
@@ -229,7 +230,7 @@ export const menus: Readonly<Record<string, readonly (readonly CommandId[])[]>> 
   ],
   Terminal: [
     ['terminal.new', 'terminal.newShell', 'terminal.split', 'terminal.close'],
-    ['terminal.find', 'terminal.links', 'terminal.clear', 'terminal.explain'],
+    ['terminal.find', 'terminal.links', 'terminal.clear', 'terminal.explainLine', 'terminal.explain'],
     ['terminal.toggle', 'terminal.dock', 'terminal.automatic', 'terminal.maximise', 'terminal.leave'],
   ],
   Help: [['go.manual', 'help.fields', 'help.keys'], ['help.selfTest', 'help.diagnostics', 'help.log'], ['help.about']],

@@ -6,7 +6,7 @@
 import type { JournalLine } from './journal-line.ts'
 import type { NoteEntry, NoteList } from '../../main/kernel/not-simulated.ts'
 import type { TrafficKind } from '../../main/kernel/traffic-kind.ts'
-import type { AnatomyStreams } from './anatomy.ts'
+import type { AnatomyCalls, AnatomyStreams } from './anatomy.ts'
 import type { ComponentHealthStreams } from './component-health.ts'
 import type { CountdownStreams } from './topics/countdown.ts'
 import type { EvidenceStreams } from './evidence.ts'
@@ -115,7 +115,7 @@ export interface TraceSummary {
   readonly user: boolean
 }
 
-export interface ObserveCalls {
+export interface ObserveCalls extends AnatomyCalls {
   /** The limits of the simulation that the lab has met. Empty during an exam. */
   'observe.noteList': { readonly argument: null; readonly result: NoteList }
   /** The root span id of a span's trace. Fails with `not-found` if the span has expired. */

@@ -167,6 +167,7 @@ export function fakeLab(
       },
       'observe.noteList': () => ({ entries: [], dropped: 0 }),
       'observe.callStory': () => null,
+      'observe.line': () => null,
       'observe.rootOf': ({ spanId }) => ({ rootId: spanId }),
       'packet.trace': ({ machine, pod, name, port, protocol }) => {
         requestLog.push(`packet ${protocol} ${pod ?? machine} ${name}:${port}`)

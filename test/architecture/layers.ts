@@ -459,7 +459,7 @@ export const layers: readonly Layer[] = [
   {
     path: 'main/explain/story/anatomy',
     may: [...cluster, 'main/cli/etcdctl', 'main/explain/hints', 'main/explain/story/anatomy'],
-    packages: [],
+    packages: ['unbash', 'yaml'],
     instead: 'it only reads the history and the declarations of commands',
   },
   {

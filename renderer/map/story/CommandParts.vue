@@ -1,11 +1,15 @@
 <script setup lang="ts">
 import { TriangleAlert } from '@lucide/vue'
-import type { CommandPart } from '../../../preload/contract/anatomy.ts'
+import type { CommandPart, LinePart } from '../../../preload/contract/anatomy.ts'
 import { wordsText } from '../../../main/explain/story/share/command-text.ts'
 
-const props = defineProps<{ parts: readonly CommandPart[]; showsSecrets: boolean }>()
+type Part = CommandPart & Pick<LinePart, 'text'>
 
-function textOf({ words, maskedWords, label }: CommandPart): string {
+/** `current` is the part at the cursor of a line that is being typed. */
+const props = defineProps<{ parts: readonly Part[]; showsSecrets: boolean; current?: Part | undefined }>()
+
+function textOf({ words, maskedWords, label, text }: Part): string {
+  if (text !== undefined) return text
   if (words.length === 0) return label
   return wordsText(props.showsSecrets ? words : (maskedWords ?? words))
 }
@@ -13,15 +17,20 @@ function textOf({ words, maskedWords, label }: CommandPart): string {
 /** A flag that was typed in full needs no label. */
 const labelOf = ({ words: [word], label }: CommandPart): string =>
   word === undefined || word.split('=')[0] === label ? '' : label
+
+const isMissing = ({ words, role }: CommandPart): boolean => words.length === 0 && role === 'flag'
 </script>
 
 <template>
   <dl>
     <template v-for="(part, index) in parts" :key="index">
-      <dt class="fact" :class="[part.role, { wrong: part.problem, missing: part.words.length === 0 }]">
+      <dt
+        class="fact"
+        :class="[part.role, { wrong: part.problem, missing: isMissing(part), current: part === current }]"
+      >
         <bdi>{{ textOf(part) }}</bdi>
       </dt>
-      <dd>
+      <dd :class="{ current: part === current }">
         <span v-if="labelOf(part)" class="fact name">{{ labelOf(part) }}</span>
         <span v-if="part.help" class="help">{{ part.help }}</span>
         <span v-if="part.problem" class="problem"
@@ -56,6 +65,9 @@ dt {
 .unread,
 .name {
   color: var(--text-third);
+}
+.shell {
+  color: var(--syntax-number);
 }
 .wrong {
   color: var(--danger);

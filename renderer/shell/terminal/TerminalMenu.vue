@@ -10,6 +10,7 @@ const ids: readonly CommandId[] = [
   'edit.copy',
   'edit.paste',
   'edit.selectAll',
+  'terminal.explainLine',
   'terminal.find',
   'terminal.clear',
   'terminal.split',

@@ -21,6 +21,7 @@ import { workFocus } from '../menu/work-focus.ts'
 import { Blocks } from './blocks/blocks.ts'
 import { useCommandLinks } from './command-links.ts'
 import { useConnection } from './connection.ts'
+import ExplainLine from './explain/ExplainLine.vue'
 import { useTerminalKeys } from './keys.ts'
 import { SpanIndex } from './links/span-index.ts'
 import LineHelp from './line/LineHelp.vue'
@@ -192,6 +193,7 @@ watch(
     <PinnedLines v-if="commandStart && !isExam && !searching" :terminal="terminal" :start="commandStart" />
     <LineHelp :terminal="terminal" :session-id="session.id" />
     <TerminalLinks v-if="hasMarks" :terminal="terminal" :spans="spans" :active="active" :last-output="lastOutput" />
+    <ExplainLine :terminal="terminal" :writer="writer" :session-id="session.id" :active="active" />
     <TerminalSearch v-if="searching" ref="searchBox" :search="search" @close="closeSearch" />
   </div>
 </template>

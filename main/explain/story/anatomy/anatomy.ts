@@ -1,8 +1,4 @@
 import type { AnatomyQuery, CommandAnatomy } from '../../../../preload/contract/anatomy.ts'
-import { crictlTree } from '../../../node-commands/crictl/crictl.ts'
-import { etcdctlTree } from '../../../cli/etcdctl/command-tree.ts'
-import { helmTree } from '../../hints/tools/helm.ts'
-import { kubectlTree } from '../../hints/kubectl/run.ts'
 import { read } from '../../../api/machinery/flags/reading.ts'
 import { userRequests } from '../read/user-requests.ts'
 import type { History } from '../../observer/history/history.ts'
@@ -10,10 +6,9 @@ import { select } from '../../observer/history/selection.ts'
 import { manifestOf } from './manifest.ts'
 import { partsOf } from './parts.ts'
 import { requestsOf } from './requests.ts'
+import { treeOf } from './trees.ts'
 import type { TextMask } from '../../../api/machinery/masking/text-mask.ts'
 import { maskedData } from '../../objects/secret-mask.ts'
-
-const trees = [kubectlTree, helmTree, etcdctlTree, crictlTree]
 
 export function anatomyOf(
   history: History,
@@ -24,7 +19,7 @@ export function anatomyOf(
   const { records, partial } = select(history, { type: 'command', id: commandId }, at)
   const sent = userRequests(records)
   const argv = command?.start?.argv ?? []
-  const tree = trees.find(({ name }) => argv.length > 0 && name === command?.title.split(' ')[0])
+  const tree = argv.length > 0 ? treeOf(command?.title.split(' ')[0]) : undefined
   const reading = tree && read(tree, argv)
   const failed = command !== undefined && command.failed && command.endedAt <= at
   const typedValues = reading?.flags.flatMap(({ value }) => value?.split(/[,=:]/) ?? []) ?? []

@@ -49,7 +49,7 @@ export function argumentParts({ root, command, args }: Reading, outcome: Outcome
   })
 }
 
-function builtInKind(type: string): Kind | undefined {
+export function builtInKind(type: string): Kind | undefined {
   const [name = '', ...qualifiers] = type.toLowerCase().split('.')
   const qualifier = qualifiers.join('.')
   return builtInKinds.find(

@@ -15,6 +15,7 @@ import { isIncomplete } from '../syntax/parse.ts'
 import { newlines } from '../execution/source.ts'
 import { readStartupFiles } from '../startup.ts'
 import type { ShellFlavour, ShellState } from '../state.ts'
+import { noteWaitingShell } from './waiting-shells.ts'
 
 const plainPrompts: Readonly<Record<ShellFlavour, string>> = { bash: '\\u@\\h:\\w\\$ ', ash: '\\w \\$ ', dash: '\\$ ' }
 const colouredPrompt = String.raw`\[\e[1;32m\]\u@\h\[\e[0m\]:\[\e[1;34m\]\w\[\e[0m\]\$ `
@@ -45,6 +46,7 @@ export async function runInteractively(interpreter: Interpreter, invocation: Inv
   let unread: string[] = []
   const nextLine = async (pending: string): ReturnType<LineEditor['readLine']> => {
     if (unread.length > 0) return unread.pop()!
+    noteWaitingShell(shell, interpreter, pending)
     const text = await editor.readLine(prompt(context, state.get(pending === '' ? 'PS1' : 'PS2') ?? '$ ', state), {
       bracketedPaste: isModern,
       mark: {

@@ -166,6 +166,9 @@ terminal.find: search the terminal, find text in the output, search the scrollba
 terminal.links: select a name in the output, open an object from the output, move through the table with the keyboard,
   follow a link in the terminal, terminal links, hover without a mouse, explain a column of the output, pick a printed row,
   step through the printed names, links by keyboard, jump into the output, read the output's cards
+terminal.explainLine: explain this command before I run it, what does this line do, explainshell, explain each word,
+  is this command safe to run, what do the flags on my line mean, understand a pasted command, break down the line,
+  take the line apart, what would this line change, does this command only read, check the line before enter
 terminal.clear: clear the screen, wipe the terminal, cls, clean the console, empty the terminal, erase the output,
   reset the terminal, remove scrollback, blank the console, too much text, tidy the terminal, clear output
 terminal.close: close this shell, kill the terminal, exit the shell, close the terminal tab, end this terminal,
