@@ -36,7 +36,10 @@ for (const flavour of Object.keys(commands)) {
         dash: `for name in ${[...candidates].join(' ')}; do case $(type $name) in *builtin) echo $name; esac; done`,
       }[flavour]
       expect([...table.keys()].sort()).toEqual(real(flavour, '-c', listing).stdout.trim().split(/\s+/).sort())
-      expect([...table].filter(([name, syntax]) => builtins.has(name) === (syntax === refusedBuiltin))).toEqual([])
+      // The shells share their implementations, so one that another shell accepts may be refused here.
+      const isAccepted = (name: string) =>
+        Object.values(builtinInterfaces).some((each) => (each.get(name) ?? refusedBuiltin) !== refusedBuiltin)
+      expect([...table.keys()].filter((name) => builtins.has(name) !== isAccepted(name))).toEqual([])
     })
 
     test('rejects the same options of each builtin', () => {

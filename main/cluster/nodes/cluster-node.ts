@@ -18,6 +18,7 @@ import { policyAgent } from '../../node/network/policy/policy-agent.ts'
 import { NodePodNetwork } from '../../node/network/pod-network.ts'
 import { placeholder } from '../../programs/servers/placeholder.ts'
 import type { Systemd, UnitDeclaration } from '../../node/systemd/systemd.ts'
+import { conveniencePrograms, installConveniences } from './convenience-tools.ts'
 import type { ClusterOptions } from '../spec/cluster-options.ts'
 import { machineEtcdctl } from '../../node-commands/clients/etcdctl.ts'
 import { etcdutl } from '../../node-commands/clients/etcdutl.ts'
@@ -229,6 +230,7 @@ export class ClusterNode {
         ...localClusterTools.map((name) => [name, this.#localClusterTool(name)] as const),
         ...daemonPrograms(machine, () => this.host, this.#daemons),
         ...hostComponents(this.#programs),
+        ...conveniencePrograms(() => this.host),
         ['etcdctl', machineEtcdctl(machine.kernel)],
         ['etcdutl', etcdutl],
         ['orrery-debug', lazyProgram(this.#dependencies.debugCommand)],
@@ -252,6 +254,7 @@ export class ClusterNode {
       ]),
       wrap: (name, program) => this.#dependencies.history.recorded(spec.name, name, program),
       populate: (files) => {
+        installConveniences(files, this.#options)
         if (this.#options.spec.empty) return
         writeLoginFiles(files, this.#fileFacts, this.#pkiRandom)
         this.#signServingCertificate()

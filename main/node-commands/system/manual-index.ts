@@ -56,6 +56,7 @@ groups: print a user's groups: [USER]
 gzip gunzip: compress or expand files
 head: print the start of files
 hexdump: print bytes in hexadecimal
+helm: install and manage charts
 host: query DNS: NAME [SERVER]
 hostname: show the host's name or addresses
 hostnamectl: show or set the host's name
@@ -74,7 +75,10 @@ killall: send a signal to processes by name: [-SIGNAL] NAME...
 kind: apply kind's commands to this lab
 kubeadm: set up, join and upgrade nodes
 kubectl k: control a Kubernetes cluster
+kubectx: list, switch, rename or delete kubeconfig contexts
 kubelet: node agent, started by systemd: --version
+kubens: list the namespaces, or switch to one
+kustomize: build manifests from a kustomization
 less more: view text page by page
 ln: make links
 losetup: set up loop devices

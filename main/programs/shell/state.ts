@@ -9,7 +9,7 @@ import { Variables } from './variables/variables.ts'
 export type ShellFlavour = 'ash' | 'dash' | 'bash'
 
 /** Commands, each with the program that completes its arguments. */
-const defaultCompleters = 'k kubectl helm kubeadm crictl etcdctl etcdutl systemctl journalctl'
+const defaultCompleters = 'k kubectl kubectx kubens kustomize helm kubeadm crictl etcdctl etcdutl systemctl journalctl'
   .split(' ')
   .map((name) => [name, name === 'k' ? 'kubectl' : name] as const)
 

@@ -8,7 +8,11 @@ import { nearestRelease, parseVersion, type Release } from '../../../api/machine
 import { labelled } from '../../common/marks/labelled.ts'
 
 /** The kustomize version in each release. Its behaviour follows the newest. */
-const kustomizeVersions: Readonly<Record<Release, string>> = { '1.35': 'v5.7.1', '1.36': 'v5.8.1', '1.37': 'v5.8.1' }
+export const kustomizeVersions: Readonly<Record<Release, string>> = {
+  '1.35': 'v5.7.1',
+  '1.36': 'v5.8.1',
+  '1.37': 'v5.8.1',
+}
 
 export const versionCommand: Command = {
   name: 'version',

@@ -74,7 +74,7 @@ const bash: Readonly<Record<string, string>> = {
   fc: refusedBuiltin,
   getopts: '',
   hash: 'r|ldtp:',
-  help: refusedBuiltin,
+  help: 'ds|m',
   history: 'acw|d:nrps',
   jobs: 'lnprs|x',
   let: ownSyntax,

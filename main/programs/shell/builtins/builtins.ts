@@ -19,6 +19,7 @@ import type { ShellFlavour } from '../state.ts'
 import { binaryOperators, testArguments } from './test-expression.ts'
 import * as variables from './variable-builtins.ts'
 import { parseReference } from '../variables/variable.ts'
+import { help } from './help.ts'
 
 const echo: Builtin = async (shell, words) => {
   const { flavour, options } = shell.state
@@ -169,6 +170,7 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>(
     fg: processes.foreground,
     getopts: variables.getopts,
     hash: lookup.hash,
+    help,
     history,
     jobs: processes.jobs,
     kill: signals.kill,
