@@ -9,6 +9,7 @@ import { useKeptPicture } from '../../shared/stores/kept-picture.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { mapPictures, useMapPicture } from '../../shared/stores/map-picture.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
+import { isPictureSqueezed } from '../../shared/stores/picture-room.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
 import { storyPictures } from '../../shared/stores/story-pictures.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
@@ -96,6 +97,7 @@ const touched = computed(() => step.value && [...highlighted.value!].filter(Bool
 const workloadsMin = 3
 watch(
   () =>
+    !isPictureSqueezed.value &&
     canvas.value?.isCrowded &&
     new Set(cluster.pods.flatMap((pod) => (isSystem(pod) ? [] : workloadKey(pod.metadata)))).size >= workloadsMin,
   (isTooLarge) => isTooLarge && mapPicture.offerApplication(),

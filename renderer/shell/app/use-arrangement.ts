@@ -1,10 +1,11 @@
-import { computed, ref, watchEffect, type ComputedRef, type Ref } from 'vue'
+import { computed, ref, watch, watchEffect, type ComputedRef, type Ref } from 'vue'
 import { onResize } from '../../shared/design/on-resize.ts'
 import { onlyWhen, provideCommands } from '../../shared/stores/app-commands.ts'
 import { useCards } from '../../shared/stores/cards.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
+import { isPictureSqueezed } from '../../shared/stores/picture-room.ts'
 import { isPresenting } from '../../shared/stores/presenting.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
@@ -27,6 +28,9 @@ export interface Arrangement {
   /** The terminal may take the room that a lesson's picture leaves. */
   readonly isSnug: ComputedRef<boolean>
 }
+
+/** The picture measures itself a few frames after it has its room back. */
+const remeasuredMs = 500
 
 /** Where the window's parts stand. `room` is an element as wide as the picture and the terminal together. */
 export function useArrangement(room: Readonly<Ref<HTMLElement | null>>): Arrangement {
@@ -57,15 +61,30 @@ export function useArrangement(room: Readonly<Ref<HTMLElement | null>>): Arrange
   }))
   const prefersBeside = computed(() => settings.terminalBeside ?? isWide(widths.value))
   watchEffect(() => (terminalRoom.prefersBeside = prefersBeside.value))
+  const usualWidth = computed(() => terminalWidth(widths.value, noClaim))
+  const width = computed(() => terminalWidth(widths.value, terminalRoom.claim))
   const place = computed(() =>
     terminalPlace({
       isShown: hasTerminal.value && terminals.isShown,
       isMaximised: terminals.maximised && !isLabDown.value,
       isBeside: prefersBeside.value && !isPresenting.value,
       isFilled: navigation.filled !== undefined,
-      width: terminalWidth(widths.value, noClaim),
+      width: usualWidth.value,
       room: roomWidth.value,
     }),
+  )
+
+  watch(
+    () =>
+      place.value === 'beside'
+        ? width.value > usualWidth.value
+        : place.value === 'below' && terminalRoom.height > terminalRoom.usualHeight,
+    (isGrown, _, onCleanup) => {
+      isPictureSqueezed.value ||= isGrown
+      const timer = setTimeout(() => (isPictureSqueezed.value = isGrown), remeasuredMs)
+      onCleanup(() => clearTimeout(timer))
+    },
+    { immediate: true },
   )
 
   function toggleDock(): void {
@@ -88,7 +107,7 @@ export function useArrangement(room: Readonly<Ref<HTMLElement | null>>): Arrange
   return {
     hasTerminal,
     terminalPlace: place,
-    terminalWidth: computed(() => terminalWidth(widths.value, terminalRoom.claim)),
+    terminalWidth: width,
     isFilled: computed(() => navigation.filled !== undefined && place.value !== 'maximised'),
     isGuided,
     isSnug: computed(() => lesson.isPractising && place.value === 'below' && !settings.terminalHeight),

@@ -203,10 +203,15 @@ function move(by: number): void {
 }
 .list {
   display: flex;
-  flex: 0 1 auto;
-  min-width: 0;
+  flex: none;
+  max-width: 60%;
   overflow: auto hidden;
   scrollbar-width: none;
+}
+/* Several tabs scroll before a warning is cut. */
+.list:has(.tab + .tab) {
+  flex-shrink: 100;
+  min-width: 160px;
 }
 .tab {
   display: flex;

@@ -92,14 +92,18 @@ test('the next launch returns to the guide, and the application serves again', a
   await page.getByText(/4 of 4 pods ready · [\d.]+ requests? a second/).waitFor()
 })
 
-test('the terminal makes room for a command’s output, and gives it back for a short one', async () => {
+test('the terminal makes room for a command’s output, keeps it for a short one, and gives it back to the picture', async () => {
   const height = async () => (await page.getByRole('region', { name: 'Terminal', exact: true }).boundingBox())!.height
   const screen = () => page.locator('.xterm-rows').innerText()
   const usual = await height()
   await press('kubectl get pods')
   await expect.poll(screen, { timeout: 30_000 }).toMatch(/kubectl\sget\spods\s+NAME(.*\sweb-){4}/s)
+  await page.keyboard.type('kubectl get pods,deployments,services\n')
+  await expect.poll(height, { timeout: 30_000 }).toBeGreaterThan(usual)
+  await page.keyboard.type('echo $((6*7))\n')
+  await expect.poll(screen, { timeout: 30_000 }).toMatch(/\n42\n/)
   expect(await height()).toBeGreaterThan(usual)
-  await page.keyboard.type('true\n')
+  await page.getByRole('main').focus()
   await expect.poll(height, { timeout: 30_000 }).toBe(usual)
 })
 

@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { runInSequence } from '../../support/sequence.ts'
 import { button, region } from '../branches/branch-story.ts'
 import { expectAccessible } from '../support/accessibility.ts'
 import { launchBrowser } from '../support/browser.ts'
@@ -34,6 +35,8 @@ async function picture(name: string): Promise<void> {
   await page.screenshot({ path: join(process.env.ORRERY_SCREENSHOTS, `room-${name}.png`) })
 }
 
+runInSequence()
+
 beforeAll(async () => {
   ;[lab, browser] = await Promise.all([startLab(['--ephemeral', '--no-open', '--nodes', '3']), launchBrowser()])
   page = await browser.newPage({ viewport: { width: 1366, height: 716 }, reducedMotion: 'reduce', colorScheme: 'dark' })
@@ -41,10 +44,6 @@ beforeAll(async () => {
   await page.goto(lab.facts.window!)
   await button(page, 'Explore freely').click()
   await terminal().getByText('root@').waitFor()
-  await run(
-    'kubectl create deploy web --image=nginx --replicas=20; kubectl expose deploy web --port 80; echo ended $((6*7))',
-    /ended 42/,
-  )
   await terminal().evaluate((dock) => {
     const seen: number[] = []
     Reflect.set(window, 'dockHeights', seen)
@@ -58,7 +57,25 @@ afterAll(async () => {
 
 const wholeTable = /# kubectl get pods\nNAME .*(\nweb-.*){20}\nroot@\S+$/
 
+test('a map that is squeezed for a read does not give way to the application’s picture', async () => {
+  await run('for n in a b c; do kubectl create deploy $n --image=nginx --replicas=3; done', /apps\/c created/)
+  await expect.poll(() => page.locator('.map .pod.is-running').count(), soon).toBe(9)
+  await run('seq 40', /^19\n/)
+  await settled(page)
+  await page.getByRole('main').focus()
+  await expect.poll(rows, soon).toBe(8)
+  await settled(page)
+  expect(await page.getByRole('group', { name: 'Pictures' }).getByRole('button', { pressed: true }).innerText()).toBe(
+    'Cluster',
+  )
+  await run('kubectl delete deploy --all --cascade=foreground; echo ended $((6*6))', /ended 36/)
+})
+
 test('a table of 20 rows comes into sight in one move, stays for other reads, and goes for a change', async () => {
+  await run(
+    'kubectl create deploy web --image=nginx --replicas=20; kubectl expose deploy web --port 80; sleep 1; echo ended $((6*7))',
+    /ended 42/,
+  )
   expect(await rows()).toBe(8)
   await picture('usual')
   await heights()

@@ -32,6 +32,7 @@ export const useTerminalRoom = defineStore('terminal-room', () => {
     isEditing: terminals.isEditing,
   }))
   const height = computed(() => terminalHeight(input.value, claim.value))
+  const usualHeight = computed(() => terminalHeight({ ...input.value, isEditing: false }, noClaim))
 
   /** What the window gives the terminal. It follows `wanted` when the pointer allows. */
   const claim = shallowRef(noClaim)
@@ -49,13 +50,14 @@ export const useTerminalRoom = defineStore('terminal-room', () => {
     turns,
     rowPx,
     height,
+    usualHeight,
     screenHeight: computed(() => height.value - input.value.barPx),
     windowWidth: computed(() => windowSize.value.width),
     /** The terminal stands beside the picture wherever both fit, by the user's choice or in a wide window. */
     prefersBeside: ref(false),
     /** Makes room for an answer, or gives it back. Returns whether the terminal has to grow. */
     fit(answer: Omit<Answer, 'isDiscussed'>): boolean {
-      const usualRows = rowsIn(terminalHeight(input.value, noClaim), input.value)
+      const usualRows = rowsIn(usualHeight.value, input.value)
       const rowsBefore = Math.max(wanted.rows, usualRows)
       want(claimAfter(wanted, { ...answer, isDiscussed: input.value.isTour }, usualRows))
       return wanted.rows > rowsBefore
