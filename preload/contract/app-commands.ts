@@ -94,6 +94,10 @@ const declared = {
   'terminal.split': { title: 'Split the terminal', keys: ['mod+shift+5'], macKeys: ['ctrl+shift+5'] },
   'terminal.find': { title: 'Find in the terminal', keys: ['mod+shift+f'], macKeys: ['mod+f'] },
   'terminal.links': { title: 'Go through the output’s links', keys: ['mod+shift+ArrowUp'] },
+  'terminal.output': { title: 'Open the whole output', keys: ['mod+shift+ArrowDown'] },
+  'terminal.copyOutput': { title: 'Copy the output' },
+  'terminal.previousCommand': { title: 'Go to the previous command', keys: ['mod+ArrowUp'], repeats: true },
+  'terminal.nextCommand': { title: 'Go to the next command', keys: ['mod+ArrowDown'], repeats: true },
   'terminal.clear': { title: 'Clear the terminal' },
   'terminal.close': { title: 'Close the terminal' },
   'terminal.toggle': { title: 'Show or hide the terminal', keys: ['mod+j', 'mod+`'], macKeys: ['mod+shift+j'] },
@@ -231,6 +235,7 @@ export const menus: Readonly<Record<string, readonly (readonly CommandId[])[]>> 
   Terminal: [
     ['terminal.new', 'terminal.newShell', 'terminal.split', 'terminal.close'],
     ['terminal.find', 'terminal.links', 'terminal.clear', 'terminal.explainLine', 'terminal.explain'],
+    ['terminal.output', 'terminal.copyOutput', 'terminal.previousCommand', 'terminal.nextCommand'],
     ['terminal.toggle', 'terminal.dock', 'terminal.automatic', 'terminal.maximise', 'terminal.leave'],
   ],
   Help: [['go.manual', 'help.fields', 'help.keys'], ['help.selfTest', 'help.diagnostics', 'help.log'], ['help.about']],

@@ -14,6 +14,7 @@ import { commandAction } from '../menu/command-action.ts'
 import KubeconfigMenus from './KubeconfigMenus.vue'
 import HeldHeight from './room/HeldHeight.vue'
 import { useTerminalRoom } from './room/store.ts'
+import MoreOutput from './blocks/MoreOutput.vue'
 import TerminalHint from './TerminalHint.vue'
 import TerminalPanes from './TerminalPanes.vue'
 
@@ -140,6 +141,7 @@ function move(by: number): void {
       >
         <Laptop :size="15" />
       </button>
+      <MoreOutput />
       <span class="kind" :class="{ warning: status.warning }" role="status" :title="status.text">{{
         status.text
       }}</span>

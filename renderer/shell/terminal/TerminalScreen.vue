@@ -4,7 +4,7 @@ import { SearchAddon } from '@xterm/addon-search'
 import { Unicode11Addon } from '@xterm/addon-unicode11'
 import { Terminal } from '@xterm/xterm'
 import '@xterm/xterm/css/xterm.css'
-import { computed, nextTick, onBeforeUnmount, onMounted, ref, useTemplateRef, watch } from 'vue'
+import { nextTick, onBeforeUnmount, onMounted, ref, useTemplateRef, watch } from 'vue'
 import { onResize } from '../../shared/design/on-resize.ts'
 import type { TerminalSession } from '../../../preload/contract/terminal.ts'
 import { onlyWhen, provideCommands } from '../../shared/stores/app-commands.ts'
@@ -19,7 +19,7 @@ import { copyText, readClipboard } from '../../shared/design/clipboard.ts'
 import { reviewPasted, takePaste } from '../files/paste.ts'
 import { workFocus } from '../menu/work-focus.ts'
 import { Blocks } from './blocks/blocks.ts'
-import { useCommandLinks } from './command-links.ts'
+import CommandBlocks from './blocks/CommandBlocks.vue'
 import { useConnection } from './connection.ts'
 import ExplainLine from './explain/ExplainLine.vue'
 import { useTerminalKeys } from './keys.ts'
@@ -27,7 +27,6 @@ import { SpanIndex } from './links/span-index.ts'
 import LineHelp from './line/LineHelp.vue'
 import TerminalLinks from './links/TerminalLinks.vue'
 import { MarkedWriter } from './marked-writer.ts'
-import PinnedLines from './PinnedLines.vue'
 import { useFitAnswers } from './room/fit-answers.ts'
 import TerminalMenu from './TerminalMenu.vue'
 import TerminalSearch from './TerminalSearch.vue'
@@ -76,10 +75,8 @@ writer.onMoment((moment) => blocks.take(moment))
 useConnection(terminal, writer, blocks, props.session)
 useTerminalKeys(terminal)
 useWebLinks(terminal)
-const commandStart = computed(() => blocks.last.value?.line)
 useFitAnswers(terminal, writer, blocks, props.session.id)
 const isExam = Boolean(useLesson().state?.exam)
-if (!isExam) useCommandLinks(terminal)
 const hasMarks = !isExam && props.session.target.kind === 'node'
 const lastOutput = (): number | undefined => blocks.last.value && blocks.rowsOf(blocks.last.value)?.first
 terminal.onSelectionChange(() => (hasSelection.value = terminal.hasSelection()))
@@ -185,12 +182,12 @@ watch(
     @focusin="terminals.activeId = session.id"
     @mousedown.left="focusFromMargin"
   >
+    <CommandBlocks v-if="!isExam" v-bind="{ terminal, writer, blocks, spans, session, active }" />
     <TerminalMenu @closed="active && terminal.focus()">
       <div class="host">
         <div ref="host" class="host" @paste.capture="isAtNodePrompt() && takePaste($event, true)" />
       </div>
     </TerminalMenu>
-    <PinnedLines v-if="commandStart && !isExam && !searching" :terminal="terminal" :start="commandStart" />
     <LineHelp :terminal="terminal" :session-id="session.id" />
     <TerminalLinks v-if="hasMarks" :terminal="terminal" :spans="spans" :active="active" :last-output="lastOutput" />
     <ExplainLine :terminal="terminal" :writer="writer" :session-id="session.id" :active="active" />
@@ -202,7 +199,7 @@ watch(
 .screen {
   position: absolute;
   inset: 0;
-  padding: 2px 4px 4px 14px;
+  padding: 2px 4px 4px 22px;
 }
 .host {
   height: 100%;

@@ -10,8 +10,9 @@ const ignored = [
   '.map-cell:not(.is-failed) .inside',
   // When an add-on notices that the control plane is down depends on the phase of its probes.
   '.map-cell.system',
-  // It repeats the start of the terminal's output, with its random names and times.
-  '.pinned-lines',
+  // They depend on how much of the terminal's output is in sight.
+  '.command-blocks',
+  '.more-output',
   // How many of a story's times have room depends on their values.
   '[data-part=storyboard] .time',
 ].join(', ')

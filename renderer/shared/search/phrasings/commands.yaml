@@ -169,6 +169,18 @@ terminal.links: select a name in the output, open an object from the output, mov
 terminal.explainLine: explain this command before I run it, what does this line do, explainshell, explain each word,
   is this command safe to run, what do the flags on my line mean, understand a pasted command, break down the line,
   take the line apart, what would this line change, does this command only read, check the line before enter
+terminal.output: read the whole output, output is too long, output is cut off, more lines, see all of the output,
+  output does not fit, start of the output, open the output in a pager, full output, long output, page through the output,
+  output scrolled away
+terminal.copyOutput: copy the last output, output to the clipboard, copy what was printed, copy the command's result,
+  copy terminal output, copy the printed table, grab the output, copy the whole output, copy stdout, copy the error text,
+  take the output with me, copy all lines of the output
+terminal.previousCommand: jump to the previous prompt, scroll to the last command, earlier command in the terminal,
+  previous prompt, command above, exit status of a command, exit code of the last command, dot beside a command,
+  previous mark, up one command, menu of a command, scroll up by command
+terminal.nextCommand: jump to the next prompt, scroll to the next command, later command in the terminal, next prompt,
+  command below, next mark, down one command, scroll down by command, following prompt, next dot, newer prompt,
+  skip this output
 terminal.clear: clear the screen, wipe the terminal, cls, clean the console, empty the terminal, erase the output,
   reset the terminal, remove scrollback, blank the console, too much text, tidy the terminal, clear output
 terminal.close: close this shell, kill the terminal, exit the shell, close the terminal tab, end this terminal,

@@ -2,7 +2,8 @@ import type { IBuffer, IMarker, Terminal } from '@xterm/xterm'
 import { computed, shallowReactive, shallowRef } from 'vue'
 import { isSpan } from '../../../../main/text/marked-output.ts'
 import type { MarkedOutput, Moment } from '../../../../preload/contract/terminal-marks.ts'
-import { cursorRow, lineAt, linesOf } from './lines.ts'
+import { cursorRow, lineAt } from '../links/buffer-lines.ts'
+import { linesOf } from './lines.ts'
 import { OutputLog } from './output-log.ts'
 
 /** `ended` is a command whose shell went away before it gave a status, such as `exit`. */
@@ -141,6 +142,11 @@ export class Blocks {
     const last = lastLine === undefined ? this.#lastWritten() : lineAt(this.#buffer, lastLine).lastRow
     const first = block === this.#cleared ? this.#buffer.baseY : (rowOf(block.firstOutput) ?? 0)
     return { top: line ?? first, first, last }
+  }
+
+  /** The offset up to which the log is known to hold a command's output. What has arrived beyond it may be a prompt. */
+  endOf(block: Block): number {
+    return block.to ?? this.#offsets[0] ?? this.log.end
   }
 
   /** The innermost command whose line or output is in a row. */

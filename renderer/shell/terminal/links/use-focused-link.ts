@@ -11,7 +11,7 @@ export interface FocusedLink {
   readonly focus: (link: ScreenLink) => void
 }
 
-/** Pinned lines may cover the top of the screen. */
+/** A table's pinned header may cover the top of the screen. */
 export const coveredRows = 2
 
 /** Lets the keys move from link to link. The terminal keeps the focus, so any other key just reaches its shell. */
@@ -47,7 +47,8 @@ export function useFocusedLink(terminal: Terminal, spans: SpanIndex, open: (link
     else if (links) focus(linkInLine(from, links))
     else if (key === 'Escape' || (key === 'Enter' && from.meaning.type === 'object')) {
       leave()
-      terminal.scrollToBottom()
+      // An opened output has no prompt to go back to.
+      if (!terminal.options.disableStdin) terminal.scrollToBottom()
       if (key === 'Enter') open(from)
     } else return key === 'Enter'
     return true

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { commandAt } from './command-links.ts'
+import { commandAt } from './host-commands.ts'
 
 const ran = (id, line, more = {}) => ({ id, line, lineId: id, machine: 'controlplane', title: 'kubectl', ...more })
 const prompt = 'root@controlplane:~# '

@@ -1,0 +1,248 @@
+<script setup lang="ts">
+import { Copy, X } from '@lucide/vue'
+import { FitAddon } from '@xterm/addon-fit'
+import type { Terminal } from '@xterm/xterm'
+import { FocusScope } from 'reka-ui'
+import { nextTick, onBeforeUnmount, ref, shallowRef, useTemplateRef, watch } from 'vue'
+import { counted } from '../../../../main/text/number.ts'
+import { eventChords, pressesKeyOf } from '../../../shared/design/keys.ts'
+import { onResize } from '../../../shared/design/on-resize.ts'
+import StateMark from '../../../shared/design/StateMark.vue'
+import { copyText } from '../../../shared/design/clipboard.ts'
+import { onlyWhen, provideCommands } from '../../../shared/stores/app-commands.ts'
+import { useNavigation } from '../../../shared/stores/navigation.ts'
+import { reportFailure } from '../../../shared/stores/report-failure.ts'
+import { useSettings } from '../../../shared/stores/settings.ts'
+import { workFocus } from '../../menu/work-focus.ts'
+import type { BufferLine } from '../links/buffer-lines.ts'
+import { SpanIndex } from '../links/span-index.ts'
+import TerminalLinks from '../links/TerminalLinks.vue'
+import { MarkedWriter } from '../marked-writer.ts'
+import { terminalTheme } from '../theme.ts'
+import { useWebLinks } from '../web-links.ts'
+import type { Block, Blocks } from './blocks.ts'
+import { printedLines } from './lines.ts'
+import { cutNote, hasOverflowed, outputTerminal } from './output.ts'
+import OutputSearch from './OutputSearch.vue'
+import { markOf, statusText } from './status.ts'
+
+/**
+ * Shows one command's output from its first line, over the picture and the terminal. It writes the output again in a
+ * terminal of its own, so the session keeps its size. `close` goes back to the prompt, and `leave` to another place.
+ */
+const props = defineProps<{ source: Terminal; blocks: Blocks; block: Block }>()
+const emit = defineEmits<{ close: []; leave: []; copy: [] }>()
+const { source, blocks, block } = props
+const settings = useSettings()
+const navigation = useNavigation()
+const host = useTemplateRef('host')
+const search = useTemplateRef('search')
+const lines = shallowRef<readonly BufferLine[]>([])
+const isCut = ref(false)
+const hasSelection = ref(false)
+
+const { fontFamily, fontSize, minimumContrastRatio, screenReaderMode } = source.options as Required<Terminal['options']>
+const terminal = outputTerminal({
+  fontFamily,
+  fontSize,
+  minimumContrastRatio,
+  screenReaderMode,
+  theme: terminalTheme(),
+})
+const fit = new FitAddon()
+terminal.loadAddon(fit)
+const writer = new MarkedWriter(terminal)
+const spans = new SpanIndex(terminal, writer)
+useWebLinks(terminal)
+terminal.attachCustomKeyEventHandler(() => false)
+terminal.onSelectionChange(() => (hasSelection.value = terminal.hasSelection()))
+
+const hideCursor = '\x1b[?25l'
+/** A command that still runs is read again this often. */
+const followMs = 500
+let written = block.from
+let isAtStart = false
+let isClosed = false
+
+/** Writes what the command has printed since the last call. */
+function write(): void {
+  if (isClosed) return
+  const end = blocks.endOf(block)
+  const isRunning = block.state === 'running'
+  isCut.value ||= written < blocks.log.start
+  const pieces = blocks.log.slice(written, end)
+  written = end
+  for (const piece of pieces) writer.write(piece, true, holdStart)
+  terminal.write(hideCursor, () => {
+    if (pieces.length > 0 && !isClosed) readLines()
+    if (isRunning) setTimeout(write, followMs)
+  })
+}
+/** A terminal follows its output, until it is scrolled up. */
+function holdStart(): void {
+  if (isAtStart || isClosed || terminal.buffer.normal.baseY === 0) return
+  isAtStart = true
+  terminal.scrollToTop()
+}
+function readLines(): void {
+  lines.value = printedLines(terminal.buffer.normal)
+  isCut.value ||= hasOverflowed(terminal)
+}
+
+onResize(
+  () => [host.value],
+  () => {
+    if (terminal.element) return fit.fit()
+    terminal.open(host.value!)
+    terminal.textarea?.setAttribute('aria-label', 'Output')
+    fit.fit()
+    terminal.onResize(readLines)
+    write()
+  },
+)
+onBeforeUnmount(() => {
+  isClosed = true
+  terminal.dispose()
+})
+watch(
+  () => settings.theme,
+  () => nextTick(() => (terminal.options.theme = terminalTheme())),
+)
+// What the user asks for must not open behind the output.
+navigation.$onAction(({ name }) => ['go', 'open', 'selectObject', 'selectProcess'].includes(name) && emit('leave'))
+
+const copySelection = (): unknown =>
+  copyText(terminal.getSelection()).catch(reportFailure('The clipboard could not be used'))
+provideCommands({
+  'terminal.find': { run: () => search.value?.focus() },
+  'terminal.output': { run: () => emit('close') },
+  'terminal.copyOutput': { run: () => emit('copy') },
+  ...onlyWhen(() => workFocus.value === terminal.textarea, {
+    'edit.copy': { when: () => hasSelection.value, run: copySelection },
+    'edit.selectAll': { run: () => terminal.selectAll() },
+  }),
+})
+
+/** These work in the search field too, which has the focus at first. */
+const keys: Readonly<Record<string, () => unknown>> = {
+  Escape: () => emit('close'),
+  ArrowUp: () => terminal.scrollLines(-1),
+  ArrowDown: () => terminal.scrollLines(1),
+  PageUp: () => terminal.scrollPages(-1),
+  PageDown: () => terminal.scrollPages(1),
+  'mod+Home': () => terminal.scrollToTop(),
+  'mod+End': () => terminal.scrollToBottom(),
+  'mod+ArrowUp': () => terminal.scrollToTop(),
+  'mod+ArrowDown': () => terminal.scrollToBottom(),
+  'mod+f': () => search.value?.focus(),
+}
+const outputKeys: typeof keys = {
+  ...keys,
+  Home: keys['mod+Home']!,
+  End: keys['mod+End']!,
+  ' ': keys['PageDown']!,
+  '/': keys['mod+f']!,
+  'mod+a': () => terminal.selectAll(),
+}
+
+function onKey(event: KeyboardEvent): void {
+  if (event.defaultPrevented || event.isComposing) return
+  const isInOutput = event.target === terminal.textarea
+  const chords = eventChords(event)
+  const act =
+    isInOutput && hasSelection.value && pressesKeyOf('edit.copy', event)
+      ? copySelection
+      : chords.map((chord) => (isInOutput ? outputKeys : keys)[chord]).find(Boolean)
+  if (act) {
+    event.preventDefault()
+    act()
+  } else if (isInOutput && chords[0]?.length === 1) search.value?.focus()
+}
+</script>
+
+<template>
+  <Teleport to=".floating">
+    <FocusScope
+      loop
+      class="output-reader"
+      role="dialog"
+      :aria-label="block.text ? `Output of ${block.text}` : 'Output'"
+      @keydown="onKey"
+      @unmount-auto-focus.prevent
+    >
+      <div class="bar">
+        <StateMark :mark="markOf(block)" :label="statusText(block)" />
+        <span class="command fact" :title="block.text">{{ block.text || 'Output' }}</span>
+        <span class="facts second">
+          {{ isCut ? 'The last ' : '' }}{{ counted(lines.length, 'line') }}
+          <template v-if="block.state !== 'succeeded'"> · {{ statusText(block) }}</template>
+        </span>
+        <OutputSearch ref="search" :terminal="terminal" :lines="lines" />
+        <button class="icon-button" aria-label="Copy output" title="Copy output" @click="emit('copy')">
+          <Copy :size="14" />
+        </button>
+        <button
+          class="icon-button"
+          aria-label="Close the output"
+          title="Back to the prompt (Esc)"
+          @click="emit('close')"
+        >
+          <X :size="16" />
+        </button>
+      </div>
+      <p v-if="isCut" class="cut">{{ cutNote }} To keep all of an output, send it to a file.</p>
+      <div class="output"><div ref="host" class="host" /></div>
+      <TerminalLinks :terminal="terminal" :spans="spans" active />
+    </FocusScope>
+  </Teleport>
+</template>
+
+<style scoped>
+.output-reader {
+  position: absolute;
+  z-index: 21;
+  inset: 0;
+  display: flex;
+  flex-direction: column;
+  overflow: clip;
+  outline: none;
+  background: var(--depth-1);
+  pointer-events: auto;
+}
+.bar {
+  display: flex;
+  flex: none;
+  align-items: center;
+  gap: var(--space-2);
+  height: 42px;
+  padding: 0 var(--space-2) 0 var(--space-4);
+  border-bottom: 1px solid var(--hairline);
+}
+.command,
+.facts {
+  overflow: hidden;
+  text-overflow: ellipsis;
+  white-space: nowrap;
+}
+.command {
+  font-weight: 600;
+}
+.facts {
+  flex: 1 0.2 auto;
+}
+.bar > .icon-button {
+  flex: none;
+}
+.cut {
+  padding: var(--space-2) var(--space-4) 0;
+  color: var(--warning);
+}
+.output {
+  position: relative;
+  flex: 1;
+}
+.host {
+  position: absolute;
+  inset: var(--space-2) 4px 4px var(--space-4);
+}
+</style>
