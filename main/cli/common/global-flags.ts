@@ -105,10 +105,10 @@ export const declaredGlobalFlags: readonly Flag[] = [
 
 export const globalFlags = declaredGlobalFlags.filter((flag) => existsIn(flag, defaultRelease))
 
-const notSimulated = ['kuberc', 'profile', 'profile-output', 'proxy-url', 'vmodule']
+export const notSimulatedFlags = ['kuberc', 'profile', 'profile-output', 'proxy-url', 'vmodule']
 
 export function ignoredFlags(values: FlagValues): string[] {
-  return notSimulated.filter((name) => values.changed(name))
+  return notSimulatedFlags.filter((name) => values.changed(name))
 }
 
 /** Parses --request-timeout into milliseconds. Zero means no limit. */

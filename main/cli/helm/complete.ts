@@ -9,12 +9,14 @@ import type { Helm } from './helm.ts'
 import { chartLabel } from './release/release.ts'
 import { cachedIndex, repositories } from './repository/repositories.ts'
 
+export type HelmFor = (found: FoundCommand, flags: FlagValues, args: readonly string[]) => Helm
+
 type Completer = (helm: Helm, word: string) => Completion | Promise<Completion>
 
 const only = (candidates: readonly string[]): Completion => ({ candidates, directive: directives.noFiles })
-const files = (): Completion => ({ candidates: [], directive: directives.default })
+export const files = (): Completion => ({ candidates: [], directive: directives.default })
 const failed: Completion = { candidates: [], directive: directives.error }
-const none = (): Completion => only([])
+export const none = (): Completion => only([])
 
 const releases: Completer = async ({ storage, namespace, args }) => {
   const latest = new Map((await storage.list(namespace)).map((release) => [release.name, release]))
@@ -50,7 +52,8 @@ const chartsWith =
       directive: (isOpen ? directives.noSpace : 0) | (isUrl || !takesFiles ? directives.noFiles : 0),
     }
   }
-const charts = chartsWith(true)
+export const charts = chartsWith(true)
+export const remoteCharts = chartsWith(false)
 
 /** The versions of the chart that the last argument names. */
 const versions: Completer = (helm) => {
@@ -68,7 +71,7 @@ const argumentCompleters: Readonly<Record<string, Completer | readonly Completer
   install: [none, charts],
   lint: files,
   package: files,
-  pull: [chartsWith(false)],
+  pull: [remoteCharts],
   'repo index': [files],
   'repo remove': repositoryNames,
   'repo update': repositoryNames,
@@ -95,10 +98,7 @@ const flagCompleters: Readonly<Record<string, Completer>> = {
 }
 
 /** `helm __complete WORDS… PART`. A failure, such as an unreachable cluster, gives no candidates. */
-export async function complete(
-  argv: readonly string[],
-  helmFor: (found: FoundCommand, flags: FlagValues, args: readonly string[]) => Helm,
-): Promise<Completion> {
+export async function complete(argv: readonly string[], helmFor: HelmFor): Promise<Completion> {
   const word = argv.at(-1)
   if (word === undefined) throw new Error('requires at least 1 arg(s), only received 0')
   const found = findCommand(argv.slice(0, -1))
@@ -126,12 +126,12 @@ function withAliases(flags: readonly Flag[]): Flag[] {
   ])
 }
 
-function flagCompleter({ path }: FoundCommand, name: string): Completer {
+export function flagCompleter({ path }: FoundCommand, name: string): Completer {
   if (name === 'version' && /^helm (?:install|pull|show|template|upgrade)/.test(path)) return versions
   return flagCompleters[name] ?? files
 }
 
-function argumentCompleter({ command, path }: FoundCommand, position: number): Completer {
+export function argumentCompleter({ command, path }: FoundCommand, position: number): Completer {
   if (command.subcommands && position === 0) {
     const names = command.subcommands.filter(({ hidden }) => !hidden).map((each) => `${nameOf(each)}\t${each.short}`)
     return () => only(command === rootCommand ? [...names, 'help\tshow how to use a command'].sort() : names)

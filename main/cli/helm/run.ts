@@ -1,3 +1,4 @@
+import { choicesCommand } from '../../api/machinery/flags/candidate.ts'
 import type { FlagValues } from '../../api/machinery/flags/values.ts'
 import { printCompletion } from '../common/completion/protocol.ts'
 import { Factory, type Connector } from '../common/connection/factory.ts'
@@ -8,6 +9,7 @@ import { notSimulated, type Environment, type Streams } from '../streams.ts'
 import { findCommand, nameOf, rootCommand, type FoundCommand } from './command-tree.ts'
 import { errorText } from './commands/install.ts'
 import { complete } from './complete.ts'
+import { choicesAt } from './completion-choices.ts'
 import { applyEnvironment, globalFlags, kubectlValues } from './global-flags.ts'
 import { Helm } from './helm.ts'
 import { helpText, usageOf } from './help.ts'
@@ -32,7 +34,9 @@ export async function runHelm(argv: readonly string[], host: HelmHost): Promise<
     if (first === '__complete' || first === '__completeNoDesc') {
       const completion = await complete(rest, (...parts) => helmFor(host, ...parts))
       printCompletion(streams, completion, first === '__complete')
-    } else await run(findCommand(first === 'help' ? [...rest, '--help'] : argv), host)
+    } else if (first === choicesCommand)
+      streams.out(JSON.stringify(await choicesAt(rest, (...parts) => helmFor(host, ...parts))))
+    else await run(findCommand(first === 'help' ? [...rest, '--help'] : argv), host)
     return 0
   } catch (error) {
     streams.failed?.(error)

@@ -15,6 +15,7 @@ import {
   type HttpTransport,
 } from '../../kernel/http.ts'
 import { DialError } from '../../kernel/network/connection.ts'
+import { asksForCompletion } from '../../programs/lib/completion.ts'
 import type { Host } from '../host/host.ts'
 import type { StreamFrame } from '../../api/contracts/kubelet-streams.ts'
 import type { ProcessContext } from '../../node/runtime/processes/program.ts'
@@ -94,7 +95,9 @@ export function serverTransport(context: ProcessContext, host: Host, access: Ser
           context.scope.onClose(() => timer.cancel())
         })
       }
-      if (context.actor === 'user') traceUserRequest(kernel, host.facts.machine.name, request, commandOf(context))
+      // A Tab is not a command, so its requests get no story.
+      if (context.actor === 'user' && !asksForCompletion(context))
+        traceUserRequest(kernel, host.facts.machine.name, request, commandOf(context))
       return await act(to)
     } catch (error) {
       throw asCliError(error)

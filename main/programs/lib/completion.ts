@@ -1,4 +1,5 @@
 /** Tab completion from a tool's declared commands and flags. The shell asks for it with cobra's `__complete`. */
+import { choicesCommand } from '../../api/machinery/flags/candidate.ts'
 import {
   read,
   takesValue,
@@ -18,7 +19,8 @@ export interface Completer {
   readonly hasLeadingFlags?: boolean
 }
 
-export const asksForCompletion = ({ argv }: ProcessContext): boolean => /^__complete(?:NoDesc)?$/.test(argv[1] ?? '')
+export const asksForCompletion = ({ argv }: ProcessContext): boolean =>
+  ['__complete', '__completeNoDesc', choicesCommand].includes(argv[1] ?? '')
 
 /** Prints the candidates for the last word, and then cobra's directive: 0 allows files, and 4 does not. */
 export async function printCompletion(context: ProcessContext, completer: Completer): Promise<number> {

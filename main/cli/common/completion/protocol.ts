@@ -65,17 +65,14 @@ export function flagNames(
     ...globalFlags.filter((flag) => !own.some(({ name }) => name === flag.name)).sort(named),
     ...[...own, help].sort(named),
   ]
-  const open = all.filter(
-    (flag) =>
-      !flag.hidden &&
-      (flag.type === 'list' ||
-        flag.type === 'array' ||
-        flag.type === 'pairs' ||
-        flag.name === 'help' ||
-        !values.changed(flag.name)),
-  )
-  return open.flatMap((flag) => spellings(flag, word))
+  return all
+    .filter((flag) => !flag.hidden && (flag.name === 'help' || isOpen(flag, values)))
+    .flatMap((flag) => spellings(flag, word))
 }
+
+/** Whether a flag can still be given. */
+export const isOpen = ({ name, type }: Flag, values: FlagValues): boolean =>
+  type === 'list' || type === 'array' || type === 'pairs' || !values.changed(name)
 
 /** The candidates for one flag. */
 export function spellings({ name, short, help }: Flag, word: string): string[] {

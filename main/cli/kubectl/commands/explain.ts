@@ -1,29 +1,9 @@
 import { NotSimulatedError } from '../../../kernel/not-simulated.ts'
 import { CliError } from '../../common/cli-error.ts'
 import type { Command } from '../command.ts'
-import { requestJson } from '../resources/requests.ts'
+import { fetchSchemas, type Schema, type Schemas } from '../resources/open-api.ts'
 import { unknownChoice, withMistake, wrongArguments } from '../../common/mistake.ts'
 import { inTone, joined, type Printed } from '../../common/marks/printed.ts'
-
-interface Schema {
-  readonly description?: string
-  readonly type?: string
-  readonly enum?: readonly string[]
-  readonly properties?: Readonly<Record<string, Schema>>
-  readonly items?: Schema
-  readonly additionalProperties?: Schema
-  readonly allOf?: readonly Schema[]
-  readonly required?: readonly string[]
-  readonly $ref?: string
-  readonly 'x-kubernetes-group-version-kind'?: readonly {
-    readonly group: string
-    readonly version: string
-    readonly kind: string
-  }[]
-}
-interface OpenApi {
-  readonly components?: { readonly schemas?: Readonly<Record<string, Schema>> }
-}
 
 /** `kubectl explain`, which reads the server's OpenAPI v3 schema. */
 export const explainCommand: Command = {
@@ -73,7 +53,7 @@ export const explainCommand: Command = {
         manual: 'differences.md#built-in-kubectl',
       })
     if (output !== 'plaintext') throw new CliError(`unrecognized format: ${output}`)
-    const [type, ...path] = args[0]!.split('.') as [string, ...string[]]
+    const [type, ...path] = args[0]!.replace(/\.$/, '').split('.') as [string, ...string[]]
     const resource = await factory
       .mapper()
       .byName(type)
@@ -85,22 +65,14 @@ export const explainCommand: Command = {
     const [group, version] = flags.text('api-version')
       ? splitVersion(flags.text('api-version'))
       : [resource.group, resource.version]
-    const index = await requestJson<{ paths?: Readonly<Record<string, { serverRelativeURL: string }>> }>(
-      context,
-      'GET',
-      '/openapi/v3',
-    )
-    const key = group === '' ? `api/${version}` : `apis/${group}/${version}`
-    const url = index.paths?.[key]?.serverRelativeURL
-    if (!url) throw new CliError(`couldn't find resource for "${key}"`)
-    const explainer = new Explainer(await requestJson<OpenApi>(context, 'GET', url))
-    const schema = explainer.ofKind(group, version, resource.kind)
+    const schemas = await fetchSchemas(context, group, version)
+    const schema = schemas.ofKind(group, version, resource.kind)
     if (!schema)
       throw new CliError(`GVR (${group}/${version}, Resource=${resource.plural}) not found in OpenAPI schema`)
     streams.out(
       `${group === '' ? '' : `GROUP:      ${group}\n`}KIND:       ${resource.kind}\nVERSION:    ${version}\n\n`,
     )
-    streams.out(...explainer.explain(schema, path, flags.bool('recursive'), depthMax || Infinity))
+    streams.out(...new Explainer(schemas).explain(schema, path, flags.bool('recursive'), depthMax || Infinity))
   },
 }
 
@@ -110,29 +82,21 @@ function splitVersion(text: string): [string, string] {
 }
 
 class Explainer {
-  readonly #schemas: Readonly<Record<string, Schema>>
+  readonly #schemas: Schemas
 
-  constructor(document: OpenApi) {
-    this.#schemas = document.components?.schemas ?? {}
-  }
-
-  ofKind(group: string, version: string, kind: string): Schema | undefined {
-    return Object.values(this.#schemas).find((schema) =>
-      schema['x-kubernetes-group-version-kind']?.some(
-        (known) => known.group === group && known.version === version && known.kind === kind,
-      ),
-    )
+  constructor(schemas: Schemas) {
+    this.#schemas = schemas
   }
 
   explain(root: Schema, path: readonly string[], recursive: boolean, levels: number): Printed {
     let schema = root
     let name = ''
     for (const step of path) {
-      const next = this.#fields(schema)?.[step]
+      const next = this.#schemas.fields(schema)?.[step]
       if (!next)
         throw withMistake(
           new CliError(`field "${step}" does not exist`),
-          unknownChoice('field', step, Object.keys(this.#fields(schema) ?? {})),
+          unknownChoice('field', step, Object.keys(this.#schemas.fields(schema) ?? {})),
         )
       schema = next
       name = step
@@ -142,14 +106,14 @@ class Explainer {
       parts.push(
         'FIELD: ',
         inTone(name, 'key'),
-        ` <${this.#typeName(schema)}>\n${schema.enum ? `ENUM:\n${schema.enum.map((value) => `    ${value}\n`).join('')}` : '\n'}\n`,
+        ` <${this.#schemas.typeName(schema)}>\n${schema.enum ? `ENUM:\n${schema.enum.map((value) => `    ${value}\n`).join('')}` : '\n'}\n`,
       )
     const description = this.#descriptions(schema).map((text) => `${text}\n`)
     parts.push(`DESCRIPTION:\n${indented(wrapped(description.join('') || '<empty>', 76), 4)}\n`)
-    const fields = this.#fields(schema)
+    const fields = this.#schemas.fields(schema)
     if (!fields) return joined([...parts, '\n'])
     parts.push('FIELDS:\n')
-    const required = new Set(this.#target(schema).required)
+    const required = new Set(this.#schemas.target(schema).required)
     if (recursive) parts.push(this.#tree(schema, 2, [], levels), '\n')
     else {
       for (const key of Object.keys(fields).sort()) {
@@ -165,12 +129,12 @@ class Explainer {
   }
 
   #fieldLine(key: string, field: Schema, isRequired: boolean): Printed {
-    const type = inTone(`<${this.#typeName(field)}>`, 'muted')
+    const type = inTone(`<${this.#schemas.typeName(field)}>`, 'muted')
     return joined([inTone(key, 'key'), '\t', type, ...(isRequired ? [' ', inTone('-required-', 'strong')] : [])])
   }
 
   #tree(schema: Schema, depth: number, within: readonly Schema[], levels: number): Printed {
-    const target = this.#target(schema)
+    const target = this.#schemas.target(schema)
     const fields = target.properties ?? {}
     const required = new Set(target.required)
     const indent = ' '.repeat(depth)
@@ -179,7 +143,7 @@ class Explainer {
         .sort()
         .flatMap((key) => {
           const field = fields[key]!
-          const inner = this.#target(field)
+          const inner = this.#schemas.target(field)
           return [
             indent,
             this.#fieldLine(key, field, required.has(key)),
@@ -192,41 +156,12 @@ class Explainer {
     )
   }
 
-  #resolve(schema: Schema): Schema {
-    const reference = schema.$ref ?? (schema.allOf?.length === 1 ? schema.allOf[0]!.$ref : undefined)
-    return reference ? (this.#schemas[reference.split('/').at(-1)!] ?? schema) : schema
-  }
-
-  /** Returns a field's underlying schema, following references, list items and map values. */
-  #target(schema: Schema): Schema {
-    const resolved = this.#resolve(schema)
-    if (resolved.items) return this.#target(resolved.items)
-    if (resolved.additionalProperties && typeof resolved.additionalProperties === 'object')
-      return this.#target(resolved.additionalProperties)
-    return resolved
-  }
-
-  #fields(schema: Schema): Readonly<Record<string, Schema>> | undefined {
-    return this.#target(schema).properties
-  }
-
   /** Returns the field's description, followed by the description of its type. */
   #descriptions(schema: Schema): string[] {
     const texts = schema.description ? [schema.description] : []
-    const target = this.#target(schema)
+    const target = this.#schemas.target(schema)
     if (target !== schema && target.description) texts.push(target.description)
     return texts
-  }
-
-  #typeName(schema: Schema): string {
-    if (schema.items) return `[]${this.#typeName(schema.items)}`
-    if (schema.additionalProperties && typeof schema.additionalProperties === 'object')
-      return `map[string]${this.#typeName(schema.additionalProperties)}`
-    const reference = schema.$ref ?? (schema.allOf?.length === 1 ? schema.allOf[0]!.$ref : undefined)
-    if (!reference) return schema.type && schema.type !== 'object' ? schema.type : 'Object'
-    const resolved = this.#resolve(schema)
-    if (resolved.type && resolved.type !== 'object') return this.#typeName(resolved)
-    return reference.split('.').at(-1)!
   }
 }
 

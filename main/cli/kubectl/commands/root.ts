@@ -23,7 +23,7 @@ import { debugCommand } from './debug/debug.ts'
 import { kubercCommand } from './kuberc.ts'
 import { kustomizeCommand } from './kustomize.ts'
 import { completionCommand } from './completion.ts'
-import { completeCommand } from '../completion/complete.ts'
+import { completeCommand, rankedCommand } from '../completion/complete.ts'
 import { pluginCommand } from './plugin.ts'
 import { alphaCommand } from './alpha.ts'
 import { cordonCommand, drainCommand, uncordonCommand } from './drain.ts'
@@ -71,6 +71,7 @@ export const rootCommand: Command = {
     alphaCommand,
     completeCommand('__complete', () => rootCommand, true),
     completeCommand('__completeNoDesc', () => rootCommand, false),
+    rankedCommand(() => rootCommand),
     completionCommand,
     kubercCommand,
     kustomizeCommand,

@@ -4,7 +4,7 @@ import type { KubeObject } from '../../../api/machinery/object.ts'
 import { globalFlags } from '../../common/global-flags.ts'
 import type { CommandContext } from '../command.ts'
 import { directives, type Completion } from '../../common/completion/protocol.ts'
-import { typeName } from '../../common/connection/mapper.ts'
+import { typeName, type ApiResource } from '../../common/connection/mapper.ts'
 import { requestJson } from '../resources/requests.ts'
 import { objectPath } from '../resources/objects.ts'
 
@@ -20,7 +20,17 @@ function found(candidates: readonly string[]): Completion {
   return { candidates, directive: directives.noFiles }
 }
 
-/** Lists the objects of resource types, such as `pods,services` or `all`. An unknown type gives an empty list. */
+/** Resolves resource types, such as `pods,services` or `all`. Throws CliError for an unknown one. */
+export async function resourcesOf({ factory }: CommandContext, types: string): Promise<ApiResource[]> {
+  const resources: ApiResource[] = []
+  for (const type of types.split(',')) {
+    const category = await factory.mapper().byCategory(type)
+    resources.push(...(category.length > 0 ? category : [await factory.mapper().byName(type)]))
+  }
+  return resources
+}
+
+/** Lists the objects of resource types. An unknown type gives an empty list. */
 async function objectsOf<T extends KubeObject>(
   context: CommandContext,
   types: string,
@@ -29,12 +39,9 @@ async function objectsOf<T extends KubeObject>(
   const { factory } = context
   const objects: T[] = []
   try {
-    for (const type of types.split(',')) {
-      const category = await factory.mapper().byCategory(type)
-      for (const resource of category.length > 0 ? category : [await factory.mapper().byName(type)]) {
-        const path = objectPath(resource, resource.namespaced ? (namespace ?? factory.namespace()) : undefined)
-        objects.push(...((await requestJson<{ items?: T[] }>(context, 'GET', path)).items ?? []))
-      }
+    for (const resource of await resourcesOf(context, types)) {
+      const path = objectPath(resource, resource.namespaced ? (namespace ?? factory.namespace()) : undefined)
+      objects.push(...((await requestJson<{ items?: T[] }>(context, 'GET', path)).items ?? []))
     }
   } catch {
     // As upstream: a failure has no place at a prompt.
@@ -93,7 +100,7 @@ const named =
       ? nothing
       : found((await namesOf(context, type, word)).filter((name) => !context.args.includes(name)))
 
-const podOwners = [
+export const podOwners = [
   'daemonsets',
   'deployments',
   'pods',
@@ -122,8 +129,9 @@ async function targetOf(context: CommandContext): Promise<KubeObject | undefined
 }
 
 /** The spec of a pod, of a workload's template, or of a Service's first pod. */
-async function podSpecOf(context: CommandContext, target: KubeObject | undefined): Promise<PodSpec | undefined> {
-  const { spec } = (target ?? {}) as { spec?: PodSpec & ServiceSpec & { template?: Pod } }
+export async function podSpecOf(context: CommandContext, target: KubeObject | undefined): Promise<PodSpec | undefined> {
+  const { spec } = (target ?? {}) as { spec?: PodSpec & ServiceSpec & { template?: Pod; jobTemplate?: KubeObject } }
+  if (spec?.jobTemplate) return podSpecOf(context, spec.jobTemplate)
   if (!spec?.ports) return spec?.template?.spec ?? spec
   const wanted = Object.entries(spec.selector ?? {})
   const pods = wanted.length > 0 ? await objectsOf<Pod>(context, 'pods') : []
@@ -198,23 +206,37 @@ const copying: Completer = async (context, word) => {
 const rollouts = ['deployment', 'daemonset', 'statefulset']
 const scaled = ['deployment', 'replicaset', 'replicationcontroller', 'statefulset']
 
+/** The commands that take `TYPE NAME`, with their types if they do not take all. */
+export const typesByCommand: Readonly<Record<string, readonly string[] | undefined>> = {
+  ...Object.fromEntries(
+    ['get', 'describe', 'delete', 'edit', 'label', 'annotate', 'patch', 'debug'].map((name) => [name, undefined]),
+  ),
+  ...Object.fromEntries(['undo', 'history', 'restart', 'status'].map((name) => [`rollout ${name}`, rollouts])),
+  ...Object.fromEntries(['pause', 'resume'].map((name) => [`rollout ${name}`, ['deployment']])),
+  'apply edit-last-applied': undefined,
+  'apply view-last-applied': undefined,
+  scale: scaled,
+  autoscale: scaled,
+  expose: ['pod', 'service', 'replicationcontroller', 'deployment', 'replicaset'],
+  taint: ['node'],
+  'set image': [
+    'daemonsets',
+    'deployments',
+    'pods',
+    'cronjobs',
+    'replicasets',
+    'replicationcontrollers',
+    'statefulsets',
+  ],
+}
+
 /** The argument completer of each command, by command path. */
 const commands: Readonly<Record<string, Completer>> = {
   ...Object.fromEntries(
-    ['get', 'describe', 'delete', 'edit', 'label', 'annotate', 'patch', 'debug'].map((name) => [name, typeAndNames()]),
-  ),
-  ...Object.fromEntries(['undo', 'history', 'restart'].map((name) => [`rollout ${name}`, typeAndNames(rollouts)])),
-  ...Object.fromEntries(['pause', 'resume'].map((name) => [`rollout ${name}`, typeAndNames(['deployment'])])),
-  'apply edit-last-applied': typeAndNames(),
-  'apply view-last-applied': typeAndNames(),
-  'rollout status': typeAndNames(rollouts, false),
-  scale: typeAndNames(scaled),
-  autoscale: typeAndNames(scaled),
-  expose: typeAndNames(['pod', 'service', 'replicationcontroller', 'deployment', 'replicaset']),
-  taint: typeAndNames(['node']),
-  'set image': typeAndNames(
-    ['daemonsets', 'deployments', 'pods', 'cronjobs', 'replicasets', 'replicationcontrollers', 'statefulsets'],
-    false,
+    Object.entries(typesByCommand).map(([path, types]) => [
+      path,
+      typeAndNames(types, path !== 'rollout status' && path !== 'set image'),
+    ]),
   ),
   logs: podAnd(containers),
   exec: podAnd(),

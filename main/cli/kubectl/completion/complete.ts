@@ -1,4 +1,5 @@
-import { parseCommandFlags } from '../../common/flags.ts'
+import { choicesCommand } from '../../../api/machinery/flags/candidate.ts'
+import { noChoices } from '../../common/completion/choices.ts'
 import {
   afterFlag,
   directives,
@@ -11,9 +12,10 @@ import {
 import { CliError } from '../../common/cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
 import { globalFlags } from '../../common/global-flags.ts'
-import { clientRelease, Factory } from '../../common/connection/factory.ts'
+import { clientRelease } from '../../common/connection/factory.ts'
 import { flagsIn } from '../release-flags.ts'
 import { completeArgument, completeFlag } from './candidates.ts'
+import { commandOf, contextAt, subcommandsOf, withGlobalFlags } from './command-line.ts'
 
 /**
  * `kubectl __complete WORDS… PART`, which shells call. It prints the completions of PART and a directive, following
@@ -30,6 +32,19 @@ export function completeCommand(name: string, root: () => Command, described: bo
       const { args, streams } = context
       if (args.length === 0) throw new CliError('requires at least 1 arg(s), only received 0')
       printCompletion(streams, await choices(root(), context, args.slice(0, -1), args.at(-1)!), described)
+    },
+  }
+}
+
+/** Takes the same arguments, and prints what the list of a lab's terminal offers. A failure gives no choices. */
+export function rankedCommand(root: () => Command): Command {
+  return {
+    ...completeCommand(choicesCommand, root, true),
+    async run(context) {
+      const { args, streams } = context
+      const { choicesAt } = await import('./ranked/choices.ts')
+      const found = await choicesAt(root(), context, args.slice(0, -1), args.at(-1) ?? '').catch(() => noChoices)
+      streams.out(JSON.stringify(found))
     },
   }
 }
@@ -51,44 +66,30 @@ async function choices(
     return { candidates: [], directive: directives.default }
   }
   const own = flagsIn(command.flags ?? [], clientRelease(context.factory.connector))
-  const flags = [...own, ...globalFlags.filter((flag) => !own.some(({ name }) => name === flag.name))]
   const dashed = rest.includes('--')
-  const valued = dashed ? undefined : valueFlag(flags, rest, word)
+  const valued = dashed ? undefined : valueFlag(withGlobalFlags(own), rest, word)
   const given = valued?.separate ? rest.slice(0, -1) : rest
-  let parsed
+  let inner: CommandContext
   try {
-    parsed = parseCommandFlags(flags, given)
+    inner = contextAt(context, path, own, given)
   } catch (error) {
     streams.err(
       `[Debug] [Error] Error while parsing flags from args [${given.join(' ')}]: ${(error as Error).message}\n`,
     )
     return { candidates: [], directive: directives.default }
   }
-  const inner: CommandContext = {
-    ...context,
-    path: `kubectl ${path}`,
-    flags: parsed.values,
-    args: parsed.args,
-    argsBeforeDash: parsed.argsBeforeDash,
-    factory: new Factory(
-      parsed.values.inherited(globalFlags, (name) => own.some((flag) => flag.name === name)),
-      streams,
-      context.environment,
-      context.factory.connector,
-    ),
-  }
   if (valued) return completeFlag(path, valued.flag, inner, valued.part)
   const required = own
-    .filter((flag) => flag.required && !parsed.values.changed(flag.name))
+    .filter((flag) => flag.required && !inner.flags.changed(flag.name))
     .flatMap((flag) => spellings(flag, word))
   // cobra offers other flags only once the required ones are given, or do not fit.
   if (word.startsWith('-') && !dashed)
     return {
-      candidates: required.length > 0 ? required : flagNames(command.name, globalFlags, own, parsed.values, word),
+      candidates: required.length > 0 ? required : flagNames(command.name, globalFlags, own, inner.flags, word),
       directive: directives.noFiles,
     }
   const visible =
-    parsed.args.length > 0 || own.some(({ name }) => parsed.values.changed(name)) ? [] : subcommandsOf(root, command)
+    inner.args.length > 0 || own.some(({ name }) => inner.flags.changed(name)) ? [] : subcommandsOf(root, command)
   if (visible.length > 0)
     return {
       candidates: visible.filter(({ name }) => name.startsWith(word)).map(({ name, short }) => `${name}\t${short}`),
@@ -96,37 +97,4 @@ async function choices(
     }
   const found = await completeArgument(path, inner, word)
   return { candidates: [...required, ...found.candidates], directive: found.directive }
-}
-
-function subcommandsOf(root: Command, command: Command): { name: string; short: string }[] {
-  const visible = (command.subcommands ?? [])
-    .filter(({ hidden }) => !hidden)
-    .map(({ name, short }) => ({ name, short }))
-  if (command === root)
-    visible.push(
-      { name: 'help', short: 'Show how to use a command' },
-      { name: 'options', short: 'List the global flags' },
-    )
-  return visible.sort((a, b) => (a.name < b.name ? -1 : 1))
-}
-
-/** Finds the command on the command line, and returns it with the remaining arguments. */
-function commandOf(root: Command, words: readonly string[]): { command: Command; path: string; rest: string[] } {
-  let command = root
-  const path: string[] = []
-  const rest = [...words]
-  for (let index = 0; index < rest.length;) {
-    const word = rest[index]!
-    if (word === '--') break
-    if (word.startsWith('-')) {
-      index += afterFlag(globalFlags, [word]) && !word.includes('=') ? 2 : 1
-      continue
-    }
-    const next = command.subcommands?.find(({ name, aliases }) => name === word || aliases?.includes(word))
-    if (!next) break
-    command = next
-    path.push(next.name)
-    rest.splice(index, 1)
-  }
-  return { command, path: path.join(' '), rest }
 }

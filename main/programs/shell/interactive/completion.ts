@@ -1,9 +1,11 @@
+import { choicesCommand, commonestFirst, candidate, type Choices } from '../../../api/machinery/flags/candidate.ts'
 import { FileError } from '../../../node/file-error.ts'
 import { baseName } from '../../../node/runtime/files/path.ts'
 import { nullFile } from '../../../node/runtime/processes/open-file.ts'
 import { ExecError } from '../../../node/runtime/processes/program.ts'
 import { builtinInterfaces } from '../builtins/builtin-interfaces.ts'
 import { captureOutput } from '../execution/capture.ts'
+import { imageCandidates } from './completion-images.ts'
 import { extend, type Candidate, type Offer } from './completion-offer.ts'
 import { partialCommand, type PartialCommand } from './completion-words.ts'
 import type { Interpreter } from '../execution/interpreter.ts'
@@ -20,6 +22,14 @@ const wrappers = new Map<string, readonly string[]>([
     .split(' ')
     .map((name) => [name, []] as const),
 ])
+const commonCommands = 'kubectl k helm help ls cat cd vim nano ssh curl grep watch clear'.split(' ')
+/** The programs that answer `choicesCommand`. */
+const rankingPrograms = ['kubectl', 'helm']
+/** Commands whose argument is a value of one of kubectl's flags. */
+const switchers = new Map([
+  ['kubens', '--namespace'],
+  ['kubectx', '--context'],
+])
 /** The bits of cobra's completion directive. */
 const directives = { error: 1, noSpace: 2, noFiles: 4, extensions: 8 }
 /** Kept short, because the prompt blocks while kubectl completion waits for the API server. */
@@ -28,7 +38,9 @@ const kubectlTimeoutMs = 2_000
 /** Computes the Tab completion at the end of `line`, as plain bash does. */
 export async function complete(shell: Interpreter, line: string): Promise<Completion> {
   const command = partialCommand(line)
-  const found = printable(await candidates(shell, command)).filter(({ text }) => text.startsWith(command.word))
+  const found = printable(await candidates(shell, command, cobraCandidates)).filter(({ text }) =>
+    text.startsWith(command.word),
+  )
   const { remove = 0, insert = '' } = extend(line, found) ?? {}
   // Only a backslash at the cursor is ever removed, and this editor keeps it.
   return {
@@ -39,30 +51,42 @@ export async function complete(shell: Interpreter, line: string): Promise<Comple
 
 /** What Tab offers at the end of `line`, in a terminal that takes marks. */
 export async function offerChoices(shell: Interpreter, line: string): Promise<Offer> {
-  return { line, candidates: printable(await candidates(shell, partialCommand(line))) }
+  return { line, candidates: printable(await candidates(shell, partialCommand(line), rankedCandidates)) }
 }
 
 /** Names come from the cluster and from files, and must not carry control characters to the terminal. */
 function printable(found: readonly Candidate[]): Candidate[] {
   const byText = new Map<string, Candidate>()
-  for (const each of found) if (!byText.has(each.text) && !/\p{Cc}/u.test(each.text)) byText.set(each.text, each)
+  for (const each of found)
+    if (!byText.has(each.text) && !/\p{Cc}/u.test(each.text))
+      byText.set(each.text, {
+        ...each,
+        description: each.description?.replace(/\p{Cc}+/gu, ' ').slice(0, 120) || undefined,
+      })
   return [...byText.values()]
 }
 
-const plain = (text: string): Candidate => ({ text, label: text })
+/** Asks a program for the candidates of its last argument. */
+type Ask = (shell: Interpreter, program: string, args: readonly string[], word: string) => Promise<Candidate[]>
 
-async function candidates(shell: Interpreter, { words, word, redirected }: PartialCommand): Promise<Candidate[]> {
+async function candidates(
+  shell: Interpreter,
+  { words, word, redirected }: PartialCommand,
+  ask: Ask,
+): Promise<Candidate[]> {
   const { state } = shell
-  if (/^\$\w*$/.test(word)) return state.variables.names().map((name) => plain(`$${name}`))
+  if (/^\$\w*$/.test(word)) return state.variables.names().map((name) => candidate(`$${name}`))
   if (redirected) return paths(shell, word)
   const [command, ...args] = innermostCommand(shell, words)
   if (command === undefined) return word.includes('/') ? paths(shell, word) : commands(shell)
   const name = baseName(command)
   const program = state.completers.get(name)
-  if (program) return cobraCandidates(shell, program, args, word)
+  if (program) return ask(shell, program, args, word)
+  const flag = switchers.get(name)
+  if (flag) return ask(shell, 'kubectl', [flag], word)
   if (name === 'cd') return paths(shell, word).filter(({ partial }) => partial)
-  if (name === 'ssh') return hosts(shell, word).map(plain)
-  const remotes = name === 'scp' ? hosts(shell, word).map((host) => ({ ...plain(`${host}:`), partial: true })) : []
+  if (name === 'ssh') return hosts(shell, word).map((text) => candidate(text))
+  const remotes = name === 'scp' ? hosts(shell, word).map((host) => ({ ...candidate(`${host}:`), partial: true })) : []
   return [...remotes, ...paths(shell, word)]
 }
 
@@ -87,19 +111,20 @@ function expandVariables(state: Interpreter['state'], word: string): string {
 function commands({ context, state }: Interpreter): Candidate[] {
   const directories = (state.get('PATH') ?? '').split(':')
   const installed = directories.flatMap((directory) => tryFile(() => context.files.list(context.path(directory))) ?? [])
-  return [
+  const names = [
     ...installed,
     ...builtinInterfaces[state.flavour].keys(),
     ...state.aliases.keys(),
     ...state.functions.keys(),
-  ].map(plain)
+  ].sort()
+  return commonestFirst(names, commonCommands, (name) => name).map((name) => candidate(name))
 }
 
 function paths({ context, state }: Interpreter, word: string): Candidate[] {
-  const [, option = '', folder = '', base = ''] = /^([\w-]+=)?(.*\/)?(.*)$/s.exec(word)!
+  const [, option = '', folder = '', base = ''] = /^((?:[\w.-]+=)*)(.*\/)?(.*)$/s.exec(word)!
   const directory = context.path(expandVariables(state, folder) || '.')
   return (tryFile(() => context.files.list(directory)) ?? [])
-    .filter((name) => name.startsWith(base) && (base !== '' || !name.startsWith('.')))
+    .filter((name) => base.startsWith('.') || !name.startsWith('.'))
     .map((name) => {
       const partial = tryFile(() => context.files.find(`${directory}/${name}`))?.kind === 'directory'
       const label = partial ? `${name}/` : name
@@ -116,6 +141,35 @@ function hosts({ context }: Interpreter, word: string): string[] {
     .map((name) => user + name)
 }
 
+const rankedCandidates: Ask = async (shell, program, args, word) => {
+  if (!rankingPrograms.includes(program)) return cobraCandidates(shell, program, args, word)
+  const {
+    candidates: own,
+    fileEndings,
+    imagesAfter,
+  } = readChoices(await outputOf(shell, [program, choicesCommand, ...args, word]))
+  return [
+    ...own,
+    ...(imagesAfter === undefined ? [] : imageCandidates(imagesAfter, word.slice(imagesAfter.length))),
+    ...(fileEndings ? pathsEndingIn(shell, word, fileEndings) : []),
+  ]
+}
+
+/** The program may have been stopped at the time limit, or be a script of the user's with the same name. */
+function readChoices(output: string): Choices {
+  try {
+    const choices = JSON.parse(output) as Choices
+    if (choices.candidates.every(({ text }) => typeof text === 'string')) return choices
+  } catch {
+    // There is nothing to offer.
+  }
+  return { candidates: [] }
+}
+
+/** The files with one of the endings, and the folders that may hold more. */
+const pathsEndingIn = (shell: Interpreter, word: string, endings: readonly string[]): Candidate[] =>
+  paths(shell, word).filter(({ text, partial }) => partial || endings.some((ending) => text.endsWith(ending)))
+
 async function cobraCandidates(
   shell: Interpreter,
   program: string,
@@ -125,9 +179,12 @@ async function cobraCandidates(
   const lines = (await outputOf(shell, [program, '__completeNoDesc', ...args, word])).split('\n').filter(Boolean)
   const directive = Number(/^:(\d+)$/.exec(lines.pop() ?? '')?.[1] ?? directives.error)
   if (directive & directives.error) return []
-  if (directive & directives.extensions) {
-    return paths(shell, word).filter(({ text, partial }) => partial || lines.some((each) => text.endsWith(`.${each}`)))
-  }
+  if (directive & directives.extensions)
+    return pathsEndingIn(
+      shell,
+      word,
+      lines.map((ending) => `.${ending}`),
+    )
   if (lines.length === 0 && !(directive & directives.noFiles)) return paths(shell, word)
   const option = /^-[\w-]+=/.exec(word)?.[0] ?? ''
   return lines.map((label) => ({ text: option + label, label, partial: (directive & directives.noSpace) !== 0 }))

@@ -1,0 +1,189 @@
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { choicesCommand, type Candidate, type Choices } from '../../../main/api/machinery/flags/candidate.ts'
+import { matching } from '../../../main/programs/shell/interactive/completion-offer.ts'
+import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
+import { runOnMachine, TestTerminal } from '../support/test-terminal.ts'
+
+let lab: SimulatedLab
+const run = (command: string): ReturnType<typeof runOnMachine> => runOnMachine(lab, command, 'controlplane')
+
+/** What the program offers for the last word of a line without quotes. */
+async function choices(line: string): Promise<Choices> {
+  const [program, ...words] = line.split(' ')
+  const { out } = await run(`${program} ${choicesCommand} ${words.map((word) => `'${word}'`).join(' ')}`)
+  const found = JSON.parse(out) as Choices
+  return { ...found, candidates: matching(found.candidates, words.at(-1)!) }
+}
+const listed = async (line: string): Promise<readonly Candidate[]> => (await choices(line)).candidates
+
+const widgets = {
+  apiVersion: 'apiextensions.k8s.io/v1',
+  kind: 'CustomResourceDefinition',
+  metadata: { name: 'widgets.example.com' },
+  spec: {
+    group: 'example.com',
+    scope: 'Namespaced',
+    names: { kind: 'Widget', plural: 'widgets', shortNames: ['wg'] },
+    versions: [
+      {
+        name: 'v1',
+        served: true,
+        storage: true,
+        selectableFields: [{ jsonPath: '.colour' }],
+        schema: {
+          openAPIV3Schema: { type: 'object', properties: { colour: { type: 'string', description: 'Its paint.' } } },
+        },
+      },
+    ],
+  },
+}
+
+beforeAll(async () => {
+  lab = await bootedLab({ workers: 1 })
+  const { code, err } = await run(`set -e
+    kubectl create deployment shop --image=nginx:1.27 --port=80
+    kubectl run web --image=nginx:1.27 --labels=tier=front
+    kubectl create secret generic login --from-literal=password=x --from-literal=tls.key=y
+    echo '${JSON.stringify(widgets)}' | kubectl apply -f -
+    helm repo add orrery https://charts.orrery.internal
+    helm install site orrery/nginx -n site --create-namespace
+    kubectl wait --for=condition=Ready pods --all
+    mkdir tab; touch tab/pod.yaml tab/photo.png tab/busy.txt`)
+  expect(code, err).toBe(0)
+})
+afterAll(() => lab.cluster.stop())
+
+test("a command's own flags come first, each as one described entry", async () => {
+  const first = (await listed('kubectl create deployment web --')).slice(0, 6)
+  expect(first.map(({ label, description }) => `${label}  ${description}`)).toEqual([
+    '--image=  Container image. Required.',
+    '-r, --replicas=  Number of replicas. The default is 1.',
+    '--port=  Port to declare on the container',
+    '--dry-run=  Only show what would happen',
+    '-o, --output=  How to print the result, such as yaml',
+    '-n, --namespace=  Use a namespace other than default',
+  ])
+})
+
+test.each([
+  ['kubectl ', 'get describe logs'],
+  ['kubectl create ', 'deployment namespace'],
+  ['kubectl apply ', '--filename='],
+  ['kubectl get ', 'pods deployments services'],
+  ['kubectl get sv', 'services'],
+  ['kubectl get wg', 'widgets'],
+  ['kubectl get pods,sv', 'pods,services'],
+  ['kubectl get deploy/', 'deploy/shop'],
+  ['kubectl -n kube-system get deploy cor', 'coredns'],
+  ['kubectl get pods --label', '--selector= --label-columns='],
+  ['kubectl logs web --crashed', '--previous'],
+  ['kubectl get pods -o ', 'wide yaml json'],
+  ['kubectl get pods -oy', '-oyaml'],
+  ['kubectl run a --dry-run=', '--dry-run=client --dry-run=server'],
+  ['kubectl create cronjob a --restart ', 'Never OnFailure'],
+  ['kubectl expose deploy shop --type=', '--type=ClusterIP --type=NodePort'],
+  ['kubectl expose deploy shop --port ', '80'],
+  ['kubectl patch deploy shop --type ', 'merge json strategic'],
+  ['kubectl wait pod/web --for=condition=', '--for=condition=Ready'],
+  ['kubectl get pods -n kube-s', 'kube-system'],
+  ['kubectl get pods --context ', 'kubernetes-admin@kubernetes'],
+  ['kubectl logs deploy/shop -c ', 'nginx'],
+  ['kubectl exec w', 'web'],
+  ['kubectl drain w', 'worker-1'],
+  ['kubectl rollout undo ', 'deployments statefulsets daemonsets'],
+  ['kubectl set image deploy/shop ', 'nginx='],
+  ['kubectl set image deploy shop nginx=', 'nginx=nginx:1.27'],
+  ['kubectl get pods -l ti', 'tier='],
+  ['kubectl get pods -l app=shop,tier!=', 'app=shop,tier!=front'],
+  ['kubectl get pods -L app,ti', 'app,tier'],
+  ['kubectl label pod web ', 'tier= tier-'],
+  ['kubectl taint node worker-1 a=b:NoE', 'a=b:NoExecute'],
+  ['kubectl explain po', 'pod.'],
+  ['kubectl explain pod.spec.toler', 'pod.spec.tolerations.'],
+  ['kubectl explain deploy.liveness', 'deploy.spec.template.spec.containers.livenessProbe.'],
+  ['kubectl explain widget.col', 'widget.colour'],
+  ['kubectl get pods -o jsonpath=', 'jsonpath={.items[*].'],
+  ['kubectl get pods -o jsonpath={.items[0].spec.cont', 'jsonpath={.items[0].spec.containers[*].'],
+  ['kubectl get pod web -o jsonpath={.status.pha', 'jsonpath={.status.phase}'],
+  ['kubectl get secret login -o jsonpath={.data.', 'jsonpath={.data.password} jsonpath={.data.tls\\.key}'],
+  ['kubectl get pods -o custom-columns=A:.kind,B:.spec.nodeN', 'custom-columns=A:.kind,B:.spec.nodeName'],
+  ['kubectl get pods --sort-by=.metadata.cre', '--sort-by=.metadata.creationTimestamp'],
+  ['kubectl get pods --field-selector ', 'status.phase='],
+  ['kubectl get pods --field-selector status.phase=R', 'status.phase=Running'],
+  ['kubectl get widgets --field-selector ', 'colour= metadata.name='],
+  ['helm ', 'install upgrade list'],
+  ['helm install a ', 'orrery/'],
+  ['helm install a orrery/ng', 'orrery/nginx'],
+  ['helm install a orrery/nginx --', '--set= --values='],
+  ['helm -n site upgrade ', 'site'],
+  ['helm -n site rollback site ', '1'],
+  ['helm repo remove ', 'orrery'],
+  ['helm list -o ', 'yaml json table'],
+])('%s⇥ begins with %s', async (line, expected) => {
+  const words = expected.split(' ')
+  expect((await listed(line)).slice(0, words.length).map(({ text }) => text)).toEqual(words)
+})
+
+test.each([
+  ['kubectl get pod web', 'Running, 1/1 ready'],
+  ['kubectl get deploy shop', '1/1 ready'],
+  ['kubectl logs web -c w', 'Runs nginx:1.27'],
+  ['kubectl explain widget.col', 'Its paint'],
+])('%s⇥ says %s', async (line, description) => expect((await listed(line))[0]?.description).toBe(description))
+
+test('flags that are not simulated come last, and say so', async () => {
+  for (const line of ['kubectl proxy --', 'helm install --']) {
+    const says = (await listed(line)).map(({ description }) => /^(Not simulated|Has no effect)/.test(description!))
+    expect(says.at(-1)).toBe(true)
+    expect(says.lastIndexOf(false)).toBe(says.indexOf(true) - 1)
+  }
+})
+
+test.each(['kubectl run a --image=', 'kubectl create deployment ', 'kubectl exec web -- ', 'helm install '])(
+  '%s⇥ offers no file',
+  async (line) => expect((await choices(line)).fileEndings).toBeUndefined(),
+)
+
+test('explain takes a path as Tab leaves it, with a dot at its end', async () => {
+  expect((await run('kubectl explain pod.spec.')).out).toContain('FIELD: spec <PodSpec>')
+})
+
+/** Types into a window's terminal, and returns the line that Enter then puts into the history. */
+async function lineAfter(keys: string): Promise<string> {
+  const terminal = new TestTerminal(lab, { machine: 'controlplane', takesMarks: true })
+  await terminal.type('cd tab\r')
+  await terminal.type(keys)
+  const shown = await terminal.type("\x01printf '<%s>' \x05\r")
+  terminal.close()
+  return [...shown.matchAll(/<([^%>]*)>/g)].map(([, word]) => word).join(' ')
+}
+
+test.each([
+  ['k run a --image=busyb\t', 'k run a --image=busybox'],
+  ['k run a --image redis:lat\t', 'k run a --image redis:latest'],
+  ['k apply -f p\t', 'k apply -f pod.yaml'],
+  ['k create cm a --from-file=key=bu\t', 'k create cm a --from-file=key=busy.txt'],
+  ['kubens kube-s\t', 'kubens kube-system'],
+  ["k get po -o jsonpath='{range .items[*]}{.status.pha\t'", 'k get po -o jsonpath={range .items[*]}{.status.phase}'],
+])('in a terminal, %j gives %s', async (keys, line) => expect(await lineAfter(keys)).toBe(line))
+
+test("Tab's requests are not traced as the user's", async () => {
+  const traced: string[] = []
+  const stop = lab.cluster.kernel.trace.onSpan(
+    (span) => span.attributes.user === true && traced.push(span.name),
+    'start',
+  )
+  await lineAfter('kubectl get pods we\t')
+  await lineAfter('helm -n site status s\t')
+  expect(traced).toEqual([])
+  await run('kubectl get pods')
+  stop()
+  expect(traced).not.toEqual([])
+})
+
+test('without an API server, the prompt answers again and flags are still offered', async () => {
+  await run('iptables -A OUTPUT -p tcp --dport 6443 -j DROP; mv /etc/kubernetes/manifests/kube-apiserver.yaml /root')
+  await lab.cluster.kernel.runFor(60_000)
+  expect(await lineAfter('kubectl get pods we\t')).toBe('kubectl get pods we')
+  expect(await lineAfter('kubectl get pods --show-l\t')).toBe('kubectl get pods --show-labels')
+})
