@@ -227,6 +227,7 @@ test('a run that used the list, suggestions and ssh has one digest: heard, unhea
   await replayed.cluster.kernel.runUntil(live.cluster.kernel.now())
   for (const other of [unheard, replayed]) {
     expect(other.cluster.kernel.executed).toBe(live.cluster.kernel.executed)
+    expect(other.cluster.kernel.digest.value).toBe(live.cluster.kernel.digest.value)
     expect(other.traceDigest()).toBe(live.traceDigest())
   }
 })
