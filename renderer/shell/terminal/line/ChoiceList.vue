@@ -95,7 +95,7 @@ watchEffect((onCleanup) => {
           :title="choice.description"
           @click="press(choice.keys)"
         >
-          <span class="label">{{ choice.label }}</span>
+          <span class="choice-label">{{ choice.label }}</span>
           <span v-if="isDescribed" class="description">{{ choice.description }}</span>
         </div>
       </div>
@@ -107,7 +107,7 @@ watchEffect((onCleanup) => {
       </p>
       <!-- It stands on the side away from the line, so that no row moves when it appears. -->
       <p v-if="selected && isSelectedCut" class="whole" aria-hidden="true">
-        <span class="label">{{ selected.label }}</span> {{ selected.description }}
+        <span class="choice-label">{{ selected.label }}</span> {{ selected.description }}
       </p>
     </div>
   </CellCard>
@@ -146,12 +146,12 @@ watchEffect((onCleanup) => {
   outline-offset: -1px;
   background: var(--depth-chosen);
 }
-.label {
+.choice-label {
   font-family: var(--face-facts);
   font-variant-ligatures: none;
   white-space: pre-wrap;
 }
-.described [role='option'] .label {
+.described [role='option'] .choice-label {
   flex: none;
   width: calc(var(--label-length) * 1ch + 2px);
   max-width: 45%;
@@ -181,7 +181,7 @@ watchEffect((onCleanup) => {
   border-top: 1px solid var(--hairline-strong);
   overflow-wrap: anywhere;
 }
-.whole .label {
+.whole .choice-label {
   margin-right: var(--space-2);
 }
 .above .whole {
