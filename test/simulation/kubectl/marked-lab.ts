@@ -63,6 +63,8 @@ export async function untidyLab(): Promise<SimulatedLab> {
     kubectl create clusterrolebinding reader --clusterrole=view --serviceaccount=default:default
     kubectl create configmap notes --from-literal=a=1 -o yaml --dry-run=client > notes.yaml
     kubectl apply -f notes.yaml; sed -i 's/"1"/"2"/' notes.yaml
+    mkdir overlay
+    echo 'configMapGenerator: [{name: a, literals: [k=v]}, {name: b, literals: [k=v]}]' > overlay/kustomization.yaml
     helm create chart; helm install site chart --set replicaCount=0
     kubectl wait --for=condition=Ready pod/talker --timeout=2m
     until kubectl top pod web && kubectl top node worker-1; do sleep 5; done`)
@@ -89,7 +91,14 @@ export const commands = [
     'config view',
     'config get-contexts',
   ],
-  ...['explain pod.spec', 'explain service --recursive', 'diff -f notes.yaml', 'label pod web app=web'],
+  ...[
+    'explain pod.spec',
+    'explain service --recursive',
+    'diff -f notes.yaml',
+    'kustomize overlay',
+    'apply view-last-applied -f notes.yaml -o json',
+    'label pod web app=web',
+  ],
   ...['get pod absent', 'auth can-i get nodes', 'get pod web -w --request-timeout=1s'],
 ]
   .map((words) => `kubectl ${words}`)

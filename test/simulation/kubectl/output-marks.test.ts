@@ -114,6 +114,7 @@ describe('other output', () => {
 
   test.each([
     ['yaml', ['apiVersion', 'kind', 'metadata', 'name', 'value']],
+    ['kyaml', ['apiVersion', 'kind', 'metadata', 'name', 'value']],
     ['json', ['"kind"', '"apiVersion"', '"metadata"', '"name"', '"value"']],
   ])('%s marks keys and literals', async (format, keys) => {
     const all = await spans(
@@ -121,6 +122,14 @@ describe('other output', () => {
     )
     expect(all).toEqual(expect.arrayContaining(keys.map((key) => `${key}: key`)))
     expect(all.filter((span) => !span.endsWith(': key'))).toEqual(['7: literal'])
+  })
+
+  test('kustomize marks the keys of every document', async () => {
+    const all = await spans('kubectl kustomize overlay')
+    expect(new Set(all)).toEqual(
+      new Set(['apiVersion', 'data', 'k', 'kind', 'metadata', 'name'].map((key) => `${key}: key`)),
+    )
+    expect(all).toHaveLength(12)
   })
 
   test('diff marks what it removes and adds', async () => {
@@ -164,7 +173,7 @@ describe("a pod's text", () => {
     expect(spans).toEqual([])
   })
 
-  test.each(['describe pod ender', 'get pod ender -o yaml', 'get pod ender -o json'])(
+  test.each(['describe pod ender', 'get pod ender -o yaml', 'get pod ender -o json', 'get pod ender -o kyaml'])(
     'imitates no key or row in kubectl %s',
     async (command) => {
       const { text, spans } = await markedRun(lab, `kubectl ${command}`)
@@ -190,7 +199,7 @@ describe('the bytes', () => {
     ])
     // Each run of diff has its own temporary files, and prints their names and times.
     const steady = ({ text }: MarkedRun): string => text.replaceAll(/\/tmp\/(LIVE|MERGED)[^/]+(\S+)(\t.*)?/g, '$1$2')
-    expect(marked!.spans.length > 0).toBe(!command.endsWith('kyaml'))
+    expect(marked!.spans).not.toEqual([])
     for (const other of others) {
       expect(steady(other)).toBe(steady(marked!))
       expect(other.spans).toEqual([])

@@ -3,7 +3,8 @@ import { CliError } from '../../common/cli-error.ts'
 import type { Command } from '../command.ts'
 import { configurationOf, lastAppliedAnnotation } from '../last-applied.ts'
 import { printJson } from '../printing/go-json.ts'
-import { printYaml } from '../printing/go-yaml.ts'
+import { markedYaml } from '../printing/marked-documents.ts'
+import { jsonSpans } from '../../common/marks/json-spans.ts'
 import { objectOutputFlags, operationPrinter } from '../printing/output.ts'
 import { patchObject } from '../resources/objects.ts'
 import { filenameFlags, missingTypesText } from '../resources/selection.ts'
@@ -50,11 +51,9 @@ export const viewLastAppliedCommand: Command = {
         const text = info.object.metadata?.annotations?.[lastAppliedAnnotation]
         if (text === undefined) return
         const clean = JSON.parse(text) as KubeObject
-        streams.out(
-          output === 'yaml'
-            ? printYaml(clean)
-            : printJson(clean).replaceAll(/^( +)/gm, (spaces) => ' '.repeat(spaces.length / 2)),
-        )
+        if (output === 'yaml') return streams.out(...markedYaml(clean))
+        const json = printJson(clean).replaceAll(/^( +)/gm, (spaces) => ' '.repeat(spaces.length / 2))
+        streams.out(json, () => jsonSpans(json))
       },
     )
   },

@@ -4,6 +4,7 @@ import { CliError } from '../../common/cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
 import { isRemote, parseRemote } from '../kustomize/remote.ts'
 import { refuseLargeInteger } from '../printing/large-integers.ts'
+import { yamlStreamSpans } from '../printing/marked-documents.ts'
 
 /** `kubectl kustomize`. The -k flag of other commands uses this file too. */
 export const kustomizeCommand: Command = {
@@ -38,9 +39,10 @@ export const kustomizeCommand: Command = {
   async run(context) {
     const { args, flags, streams } = context
     if (args.length > 1) throw new CliError('specify one path to kustomization.yaml')
-    const text = await kustomizeText(context, args[0] ?? '.')
+    const objects: unknown[] = []
+    const text = await kustomizeText(context, args[0] ?? '.', (object) => objects.push(object))
     const output = flags.text('output')
-    if (output === '') return streams.out(text)
+    if (output === '') return streams.out(text, () => yamlStreamSpans(objects))
     await context.factory.connector.machine.writeFile(output, text)
   },
 }
@@ -49,6 +51,7 @@ export const kustomizeCommand: Command = {
 export async function kustomizeText(
   { factory, flags, streams, environment }: CommandContext,
   folder: string,
+  onObject?: (object: unknown) => void,
 ): Promise<string> {
   const { buildKustomization } = await import('../kustomize/build.ts')
   const { connector } = factory
@@ -86,7 +89,10 @@ export async function kustomizeText(
       path,
       folder,
       (line) => streams.err(line),
-      refuseLargeInteger,
+      (object) => {
+        refuseLargeInteger(object)
+        onObject?.(object)
+      },
     )
   const local = paths.resolve(environment.workingFolder, folder)
   return !isRemote(folder) || connector.kindOfPath(local) ? build(local) : remote(folder, build)

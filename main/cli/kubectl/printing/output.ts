@@ -8,9 +8,8 @@ import type { DryRun } from '../settings.ts'
 import { customColumns, customColumnsOfFile } from './custom-columns.ts'
 import { goTemplatePrinter } from './go-template.ts'
 import { inheritStructOrder } from './go-json.ts'
-import { markedJson, markedYaml } from './marked-documents.ts'
+import { markedJson, markedKyaml, markedYaml } from './marked-documents.ts'
 import { refuseLargeInteger } from './large-integers.ts'
-import { printKyaml } from './kyaml.ts'
 import { compileJsonPath, printJsonPath, type JsonPathTemplate } from './json-path.ts'
 import { fileLines, fileText } from '../../common/file-text.ts'
 import { withMistake, unknownChoice } from '../../common/mistake.ts'
@@ -109,7 +108,7 @@ function formatPrinter(context: CommandContext, known: readonly string[]): Objec
     case 'name':
       return (object) => joined(itemsOf(object).flatMap((item) => [linkedName(context, item), '\n']))
     case 'kyaml':
-      return (object) => [printKyaml(clean(object))]
+      return (object) => markedKyaml(clean(object))
     case 'jsonpath':
     case 'jsonpath-as-json':
     case 'jsonpath-file': {
