@@ -15,7 +15,7 @@ const pod: Meanings = {
   ContainerCreating: 'The pod has a node. The kubelet is setting up its volumes and network, and pulling its images.',
   PodInitializing: 'The main containers have not started yet. They start after the init containers.',
   Waiting: 'The container is not running yet, or waits to be restarted.',
-  Running: 'The pod is on a node, and its containers have started.',
+  Running: 'The pod is on a node, and at least one of its containers has started.',
   NotReady: 'One container has finished and another still runs, but the pod is not ready.',
   Completed: 'A container finished its work, and exited with code 0.',
   Succeeded: 'Every container exited with code 0, and none will be restarted.',
