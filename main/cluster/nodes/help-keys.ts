@@ -12,6 +12,7 @@ export const helpWithKeys = nodeHelp([
   ['Tab', 'list what can come next'],
   ['Right arrow', 'take the grey suggestion'],
   keyRow('terminal.explainLine', 'explain the line before it runs'),
+  keyRow('terminal.output', 'open the whole output'),
   keyRow('terminal.links', 'go through the names in the output'),
   keyRow('terminal.explain', 'open the last command’s story'),
 ])

@@ -15,6 +15,13 @@ import type { Package } from '../../programs/packages/dpkg-status.ts'
 
 class AptError extends Error {}
 
+/** Packages whose program a node may have without the package. */
+const unpackagedTools: ReadonlyMap<string, string> = new Map([
+  ['etcd-client', 'etcdctl'],
+  ['kubectx', 'kubectx'],
+  ['kustomize', 'kustomize'],
+])
+
 const commands = `update install upgrade dist-upgrade full-upgrade autoremove clean autoclean list madison policy
   show`.split(/\s+/)
 
@@ -124,8 +131,10 @@ async function install(
     if (request.endsWith('.deb')) throw new AptError(`Unable to locate package ${request}`)
     const [name = '', pattern = '*'] = request.split('=')
     const found = packages.find((each) => each.name === (providers.get(name) ?? name))
-    if (!found && name === 'etcd-client' && context.which('etcdctl')) {
-      await print('etcdctl is already installed in /usr/local/bin.')
+    const tool = found ? undefined : unpackagedTools.get(name)
+    const path = tool && context.which(tool)
+    if (path) {
+      await print(`${tool} is already installed in ${path.slice(0, path.lastIndexOf('/'))}.`)
       continue
     }
     if (isEmptyMachine && /^(?:kubeadm|kubelet|etcd.*)$/.test(name))

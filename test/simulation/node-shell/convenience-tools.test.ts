@@ -100,6 +100,14 @@ describe('kustomize', () => {
   ])('%s fails', async (script, output) => expect(await fails(script)).toEqual(output))
 })
 
+test('a tutorial can install them with apt, or from a downloaded release', async () => {
+  expect(await ok('apt-get install -y kubectx etcd-client')).toContain(
+    'kubectx is already installed in /usr/bin.\netcdctl is already installed in /usr/local/bin.',
+  )
+  const binary = String.raw`cd $(mktemp -d); printf '\177ELF\2\1\1\0' >kustomize; chmod +x kustomize`
+  expect(await ok(`${binary}; ./kustomize version`)).toMatch(/built-in kustomize stands in\nv5\./)
+})
+
 describe('help', () => {
   test('lists what this node has, within 80 columns', async () => {
     const [onControlPlane, onWorker] = [await ok('help'), await ok('help', 'worker-1')]

@@ -5,7 +5,7 @@ import type { ProcessContext, Program, ProgramLookup } from './program.ts'
 import { readReleaseBinary } from './release-binary.ts'
 
 const tools = `containerd crictl ctr etcd etcdctl etcdutl helm jq kube-apiserver kube-controller-manager kube-proxy
-  kind kube-scheduler kubeadm kubectl kubelet minikube mongosh runc yq`.split(/\s+/)
+  kind kube-scheduler kubeadm kubectl kubectx kubelet kubens kustomize minikube mongosh runc yq`.split(/\s+/)
 const elfMagic = [0x7f, 0x45, 0x4c, 0x46]
 
 /** The binaries whose note has been shown. Later runs only count it. */

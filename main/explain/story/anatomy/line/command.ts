@@ -1,7 +1,7 @@
 /** Explains one simple command: its alias, programs such as `sudo` in front of it, and its own words. */
 import type { CommandPart, LineEffect, LinePart } from '../../../../../preload/contract/anatomy.ts'
 import { maskedArguments } from '../../../../../preload/contract/secret-values.ts'
-import { read, type CommandNode } from '../../../../api/machinery/flags/reading.ts'
+import { read, useOf, type CommandNode } from '../../../../api/machinery/flags/reading.ts'
 import type { TextMask } from '../../../../api/machinery/masking/text-mask.ts'
 import { adviceFor } from '../../../../node-commands/host/missing-tools.ts'
 import { manualIndex } from '../../../../node-commands/system/manual-index.ts'
@@ -12,6 +12,7 @@ import type { Outcome } from '../arguments.ts'
 import { partsOf } from '../parts.ts'
 import { treeOf } from '../trees.ts'
 import { changes, reads, unknown, unknownEffectOf } from './effects.ts'
+import { operandHelp } from './operands.ts'
 import { optionPart } from './options.ts'
 import { programEffect } from './program-effects.ts'
 import { toolEffect } from './tool-effects.ts'
@@ -110,7 +111,10 @@ function explainProgram(line: Line, words: readonly LineWord[], input: readonly 
       parts.push({ ...argument, help: 'Sets a variable for the command' })
     else if (operands.length === ownOperands?.length) break
     else {
-      parts.push({ ...argument, help: ownOperands?.[operands.length] ?? `An argument of ${name}` })
+      parts.push({
+        ...argument,
+        help: ownOperands?.[operands.length] ?? operandHelp(name, operands.length, values.slice(1)),
+      })
       operands.push(word)
     }
   }
@@ -139,9 +143,13 @@ function explainWrapped(line: Line, wrapper: string, words: readonly LineWord[],
 function explainTool(line: Line, tree: CommandNode, words: readonly LineWord[], input: readonly string[]): Explained {
   const argv = words.map(({ value }) => value)
   const reading = read(tree, argv)
-  const labelled = partsOf(read(tree, argv.slice(0, labelledWordsMax)), unsent, line.mask)
+  // With --help, or a word that is not known yet, no flag can be called missing.
+  const mayLackFlags = useOf(reading, 'help') !== undefined || words.some(({ isOpen }) => isOpen)
+  const labelled = partsOf(read(tree, argv.slice(0, labelledWordsMax)), unsent, line.mask).filter(
+    (part) => part.words.length > 0 || !mayLackFlags,
+  )
   const parts = labelled.map((part, index) =>
-    index === 0 && baseName(argv[0] ?? '') !== tree.name ? { ...part, label: tree.name } : part,
+    index === 0 && baseName(argv[0] ?? '') !== tree.name ? { ...part, help: `Short for ${tree.name}` } : part,
   )
   return {
     parts: [...placed(line, words, parts), ...unread(line, words.slice(labelledWordsMax))],

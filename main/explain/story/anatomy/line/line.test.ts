@@ -51,10 +51,19 @@ describe('parts', () => {
     ['k scale deploy web --replicas=three', ['needs a value of type int']],
     ['k scale deploy web --replicas=$N', []],
     ['k get certificates', []],
+    ['k create deployment --help', []],
+    ['k create deployment web $(cat flags)', []],
     ['grep --nonsense a', ['not an option of grep']],
     ['stern web', [expect.stringContaining('kubectl logs')]],
     ['./script.sh -x; sudo !!', []],
   ])('%j has the problems %j', (line, expected) => expect(problems(line)).toEqual(expected))
+})
+
+test('an operand is named only while its place is certain', () => {
+  const helpOf = (line: string) => explain(line).parts.at(-1)?.help
+  expect(helpOf('grep -i a')).toContain('pattern')
+  expect(helpOf('grep a b')).toContain('file')
+  expect(helpOf('grep -e a b')).not.toContain('pattern')
 })
 
 describe('effects', () => {
@@ -103,6 +112,7 @@ describe('effects', () => {
     'both',
     'curl http://web',
     "watch 'k get po; rm a'",
+    'ssh worker-1 ls "$NS; rm a"',
     'find . -delete',
     'sort $FLAGS a',
     "sed 'w out' file",
@@ -119,13 +129,17 @@ test.each([
   `k apply -f - <<EOF\n${manifest}EOF`,
 ])('%j does not repeat its secret', (line) => expect(JSON.stringify(explain(line))).not.toContain('hunter2'))
 
-test.each(['k get po -l "app', 'k get po |', 'k get po \\', 'k apply -f - <<EOF\nkind: Pod', 'k get po )'])(
-  '%j is explained with a remark',
-  (line) => {
-    expect(explain(line).remark).toBeDefined()
-    expect(shown(line)[0]).toBe('k')
-  },
-)
+test.each([
+  'k get po -l "app',
+  'k get po |',
+  'k get po \\',
+  'k apply -f - <<EOF\nkind: Pod',
+  'k get po )',
+  'k delete po a --wide',
+])('%j is explained with a remark', (line) => {
+  expect(explain(line).remark).toBeDefined()
+  expect(shown(line)[0]).toBe('k')
+})
 
 test('every beginning of a line can be explained, and a huge line is bounded', () => {
   const line = `f() { case $1 in a) ((i++));; esac; }; if [[ -f \`ls\` ]]; then k apply -f <(cat <<'E'\n${manifest}E\n); fi &`

@@ -11,6 +11,7 @@ import { argumentWords, lineWord, type LineWord, type Names } from './words.ts'
 
 const lengthMax = 100_000
 const partsMax = 400
+const mistakeRemark = 'Check the marked words first. As it stands, the line may fail.'
 const changesShell = changes('Changes this shell’s variables or aliases')
 
 /** `earlier` is the finished lines of a continued command. Places count from the start of `typed`. */
@@ -31,7 +32,7 @@ export function lineAnatomy(earlier: string, typed: string, names: Names, mask: 
       .slice(0, partsMax)
       .map((part) => ({ ...part, start: part.start - earlier.length, end: part.end - earlier.length })),
     effects: others.length > 0 ? others.map((each) => ({ ...each, text: mask(each.text) })) : [onlyReads],
-    remark: syntaxRemark(script, text) ?? remark,
+    remark: syntaxRemark(script, text) ?? remark ?? (parts.some(({ problem }) => problem) ? mistakeRemark : undefined),
   }
 }
 

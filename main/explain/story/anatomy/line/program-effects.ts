@@ -8,7 +8,7 @@ import type { LineWord } from './words.ts'
 type Rule = readonly [pattern: RegExp, effect: string | LineEffect]
 
 const always = /^/
-const ofServer = unknown('It sends a request. What that changes depends on the server')
+const ofServer = unknown('Sends a request. Orrery cannot tell what the server does with it')
 
 /** No argument makes these change anything. */
 const readers = new Set(

@@ -5,7 +5,7 @@ import { code } from '../../../../text/marked-text.ts'
 import { builtInKind } from '../arguments.ts'
 import { byName, changes, listed, reads, unknown, unknownEffectOf } from './effects.ts'
 
-const inContainer = unknown('What it changes depends on what runs in the container')
+const inContainer = unknown('Orrery cannot tell what the command in the container changes')
 
 /** `{}` stands for what the command names. A command without an entry takes its parent's. */
 const effects: Readonly<Record<string, ReadonlyMap<string, string | LineEffect>>> = {
