@@ -352,6 +352,13 @@ i {
     --track: 34px;
   }
 }
+/* The gates need the width for their questions. */
+@container picture (max-width: 1160px) {
+  .layout {
+    grid-template-columns: 214px minmax(0, 1fr) 190px;
+    column-gap: 24px;
+  }
+}
 @container picture (max-width: 1060px) {
   .layout {
     --above: 35px;

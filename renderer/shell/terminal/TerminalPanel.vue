@@ -199,8 +199,8 @@ function move(by: number): void {
   display: flex;
   flex: none;
   align-items: center;
-  height: 30px;
-  padding: 0 6px;
+  height: 26px;
+  padding: 2px 6px 0;
   container: terminal-bar / inline-size;
 }
 .list {
@@ -220,7 +220,7 @@ function move(by: number): void {
   flex: none;
   align-items: center;
   gap: 6px;
-  height: 26px;
+  height: 24px;
   padding: 0 5px 0 9px;
   border-radius: var(--radius);
   color: var(--text-second);
@@ -290,6 +290,10 @@ function move(by: number): void {
 .warning,
 .warning:hover {
   color: var(--warning);
+}
+.tabs :deep(button) {
+  min-height: 0;
+  max-height: 24px;
 }
 .tabs :deep(.icon-button) {
   flex: none;

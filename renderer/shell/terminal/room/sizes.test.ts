@@ -4,7 +4,7 @@ import { isWide, rowsIn, terminalHeight, terminalWidth, type HeightInput } from 
 const laptop: HeightInput = {
   windowHeight: 716,
   rowPx: 17,
-  barPx: 30,
+  barPx: 26,
   dragged: 0,
   isTyping: false,
   isTour: false,
@@ -45,10 +45,10 @@ test.each([
 test.each([
   [{}, 0, 80],
   [{}, 130, 130],
-  [{}, 300, 147],
+  [{}, 300, 148],
   [{ room: 1498 }, 130, 106],
   [{ windowWidth: 2560, room: 2468 }, 0, 130],
-  [{ dragged: 528 }, 130, 60],
+  [{ dragged: 524 }, 130, 60],
 ])('with %j and a claim of %d columns, the terminal has %d', (change, columns, expected) => {
-  expect(Math.floor((terminalWidth({ ...desktop, ...change }, { rows: 0, columns }) - 48) / 8)).toBe(expected)
+  expect(Math.floor((terminalWidth({ ...desktop, ...change }, { rows: 0, columns }) - 44) / 8)).toBe(expected)
 })

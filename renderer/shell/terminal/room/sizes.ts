@@ -35,7 +35,7 @@ export function terminalHeight(input: HeightInput, claim: Extent): number {
   const [leastPx, share] = isTyping ? [228, 0.29] : [0, 0.195]
   const wanted = dragged || Math.max(heightOfRows(rowsMin, input), leastPx, Math.round(windowHeight * share))
   const usual = Math.max(heightMinPx, Math.min(wanted, windowHeight - aboveMinPx))
-  const limit = Math.min(rowsMax, rowsIn(windowHeight * (isTour && !isEditing ? 0.4 : 0.62), input))
+  const limit = Math.min(rowsMax, rowsIn(windowHeight * (isTour && !isEditing ? 0.4 : 0.61), input))
   const rows = isEditing ? limit : dragged ? 0 : Math.min(limit, claim.rows)
   return rows > rowsIn(usual, input) ? heightOfRows(rows, input) : usual
 }
@@ -46,9 +46,9 @@ const columnsWide = 130
 /** A monospace character, as a share of its font size. The terminal may round it up to whole pixels. */
 const characterWidth = 0.6
 /** The terminal's padding and scrollbar. */
-const marginPx = 48
+const marginPx = 44
 /** The sidebar, and a picture of the width that pictures are drawn for. */
-const besideUsualPx = 1_232
+const besideUsualPx = 1_240
 /** A window is wide if the terminal leaves this much for the sidebar and the picture. */
 const besideMinPx = 1_140
 /** A wide table leaves the picture this much. */

@@ -25,7 +25,7 @@ export const useTerminalRoom = defineStore('terminal-room', () => {
   const input = computed((): HeightInput => ({
     windowHeight: windowSize.value.height,
     rowPx: rowPx.value ?? Math.round(settings.terminalFontSize * 1.32),
-    barPx: isPresenting.value ? 0 : 30,
+    barPx: isPresenting.value ? 0 : 26,
     dragged: settings.terminalHeight,
     isTyping: lesson.isPractising && lesson.presentation.needsTyping,
     isTour: lesson.state?.kind === 'tour',

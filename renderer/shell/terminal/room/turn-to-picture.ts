@@ -17,8 +17,9 @@ export function useTurnToPicture(): void {
 
   const lastFault = (): string | undefined => commands.everything.find(({ origin }) => origin === 'fault')?.id
   watch([() => navigation.visits, () => lesson.state?.pageIndex, lastFault], () => room.turnToPicture())
-  for (const isShown of [() => subject.isOpen, () => navigation.filled])
-    watch(isShown, (shown) => shown && room.turnToPicture())
+  watch([() => subject.isOpen, () => navigation.filled], ([isOpen, filled], [wasOpen, wasFilled]) => {
+    if ((isOpen && !wasOpen) || (filled && filled !== wasFilled)) room.turnToPicture()
+  })
 
   const listening = new AbortController()
   for (const type of ['pointerdown', 'focusin'])
