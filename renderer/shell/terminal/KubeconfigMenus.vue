@@ -49,16 +49,19 @@ const contextChoices = computed(() =>
     <ActionMenu
       v-if="contexts.length > 1 || !current"
       class="choice"
+      :aria-label="`context ${current?.context ?? 'not set'}`"
       :title="current ? `kubectl uses the context ${current.context}` : 'kubectl has no current context'"
       description="A context is a cluster, a user and a namespace. Choose one to run kubectl config use-context."
       :groups="contextChoices"
     >
-      <span class="second">context</span> <span class="name clip">{{ current?.context ?? 'not set' }}</span>
+      <span class="second context-label">context</span>
+      <span class="name clip">{{ current?.context ?? 'not set' }}</span>
       <ChevronDown :size="12" aria-hidden="true" />
     </ActionMenu>
     <ActionMenu
       v-if="current"
       class="choice namespace"
+      :aria-label="`namespace ${current.namespace}`"
       :title="`Without -n, kubectl uses the namespace ${current.namespace}`"
       description="Without -n, kubectl uses this namespace. Choose one to run kubectl config set-context."
       :groups="namespaceChoices"
@@ -74,16 +77,15 @@ const contextChoices = computed(() =>
 
 <style scoped>
 .kubeconfig {
-  display: flex;
-  flex: 0 1 auto;
-  min-width: 0;
+  display: contents;
 }
 .kubeconfig :deep(.choice) {
   display: flex;
   align-items: center;
   gap: 4px;
-  min-width: 0;
+  min-width: 56px;
   max-width: 320px;
+  overflow: hidden;
   height: 26px;
   padding: 0 6px;
   border-radius: var(--radius);
@@ -92,7 +94,6 @@ const contextChoices = computed(() =>
 /* The context's name shortens first. */
 .kubeconfig :deep(.choice:not(.namespace)) {
   flex-shrink: 100;
-  min-width: 64px;
 }
 .kubeconfig :deep(.choice:is(:hover, [aria-expanded='true'])) {
   background: var(--depth-hover);
@@ -102,6 +103,11 @@ const contextChoices = computed(() =>
 }
 .name {
   font-weight: 600;
+}
+@container terminal-bar (width < 900px) {
+  .context-label {
+    display: none;
+  }
 }
 @container terminal-bar (width < 560px) {
   .second {

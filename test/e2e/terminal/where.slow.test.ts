@@ -77,7 +77,7 @@ test('the bar switches the namespace in sight, and Objects follows', patiently, 
   await button('namespace default').press('Enter')
   await page.getByRole('menuitem', { name: 'kube-public' }).waitFor()
   await picture('menu', 'dark')
-  await expectAccessible(page, '.kubeconfig, [role=menu]')
+  await expectAccessible(page, '.kubeconfig button, [role=menu]')
   await page.getByRole('menuitem', { name: 'kube-public' }).press('Enter')
   await terminalShows(/set-context --current --namespace=kube-public\s*Context .* modified/)
   await button('Show all namespaces').waitFor()
@@ -92,6 +92,10 @@ test('a second context is offered, also after a reload', patiently, async () => 
   await button('context kubernetes-admin@kubernetes').waitFor()
   await page.setViewportSize({ width: 860, height: 600 })
   await picture('narrow', 'dark')
+  const [namespace, menu] = await Promise.all(
+    [button(/^namespace/), button('Terminal menu')].map((each) => each.boundingBox()),
+  )
+  expect(namespace!.x + namespace!.width).toBeLessThanOrEqual(menu!.x)
   await page.setViewportSize({ width: 1366, height: 716 })
   await button('context kubernetes-admin@kubernetes').click()
   await page.getByRole('menuitem', { name: 'dev' }).click()
