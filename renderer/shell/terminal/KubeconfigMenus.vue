@@ -45,7 +45,7 @@ const contextChoices = computed(() =>
 </script>
 
 <template>
-  <div v-if="terminals.kubeconfig" class="kubeconfig">
+  <div v-if="terminals.kubeconfig" class="kubeconfig" :class="{ both: contexts.length > 1 }">
     <ActionMenu
       v-if="contexts.length > 1 || !current"
       class="choice"
@@ -54,7 +54,7 @@ const contextChoices = computed(() =>
       description="A context is a cluster, a user and a namespace. Choose one to run kubectl config use-context."
       :groups="contextChoices"
     >
-      <span class="second context-label">context</span>
+      <span class="second">context</span>
       <span class="name clip">{{ current?.context ?? 'not set' }}</span>
       <ChevronDown :size="12" aria-hidden="true" />
     </ActionMenu>
@@ -104,8 +104,9 @@ const contextChoices = computed(() =>
 .name {
   font-weight: 600;
 }
+/* Two labels would leave no room for the names. */
 @container terminal-bar (width < 900px) {
-  .context-label {
+  .both .second {
     display: none;
   }
 }
