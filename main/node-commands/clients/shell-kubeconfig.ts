@@ -6,7 +6,7 @@ import type { FileSystem } from '../../node/runtime/files/file-system.ts'
 import type { KubeconfigReader } from '../../node/runtime/processes/terminal.ts'
 import { configFiles } from './config-files.ts'
 
-const noFlags = { text: (): undefined => undefined }
+const noFlags = { text: (): string => '' }
 /** KUBECONFIG may name any file, and a prompt must not wait for it. */
 const sizeMax = 256 * 1024
 
