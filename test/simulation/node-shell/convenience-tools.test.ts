@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { installConveniences } from '../../../main/cluster/nodes/convenience-tools.ts'
-import { explainLine } from '../../../main/explain/story/anatomy/line/service.node.ts'
+import { explainLine } from '../../../main/cluster-thread/line-service.node.ts'
 import { DirectoryInode } from '../../../main/node/runtime/files/inode.ts'
 import { builtinIndex } from '../../../main/programs/shell/builtins/builtin-index.ts'
 import { builtinInterfaces, refusedBuiltin } from '../../../main/programs/shell/builtins/builtin-interfaces.ts'

@@ -18,7 +18,7 @@ import { programEffect } from './program-effects.ts'
 import { toolEffect } from './tool-effects.ts'
 import { aliasWords, type LineWord, type Names } from './words.ts'
 
-export interface Line {
+export interface LineScope {
   readonly text: string
   readonly names: Names
   readonly mask: TextMask
@@ -34,7 +34,7 @@ const unsent: Outcome = { failed: true, sent: [], partial: true }
 const labelledWordsMax = 300
 
 /** Programs that run the command after them, each with its own operands before that command. */
-const wrappers: ReadonlyMap<string, readonly string[]> = new Map([
+const wrappers = new Map<string, readonly string[]>([
   ...['sudo', 'watch', 'xargs', 'env', 'nohup'].map((name) => [name, []] as const),
   ['timeout', ['The time limit']],
   ['ssh', ['The node to log in to']],
@@ -43,7 +43,7 @@ const wrappers: ReadonlyMap<string, readonly string[]> = new Map([
 const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
 /** `input` names the objects of the here-document that the command reads. */
-export function explainCommand(line: Line, typed: readonly LineWord[], input: readonly string[]): Explained {
+export function explainCommand(line: LineScope, typed: readonly LineWord[], input: readonly string[]): Explained {
   const parts: LinePart[] = []
   const expanded = new Set<string>()
   let words = typed
@@ -74,12 +74,12 @@ const programPart = ({ value }: LineWord, help: string): CommandPart => ({
   help,
 })
 
-function unread(line: Line, words: readonly LineWord[], help = 'An argument'): LinePart[] {
+function unread(line: LineScope, words: readonly LineWord[], help = 'An argument'): LinePart[] {
   if (words.length === 0) return []
   return placed(line, words, [{ words: words.map(({ value }) => value), role: 'unread', label: '', help }])
 }
 
-function explainProgram(line: Line, words: readonly LineWord[], input: readonly string[]): Explained {
+function explainProgram(line: LineScope, words: readonly LineWord[], input: readonly string[]): Explained {
   const [first, ...rest] = words
   if (!first) return { parts: [], effect: reads }
   const builtin = builtinIndex.get(first.value)
@@ -124,7 +124,7 @@ function explainProgram(line: Line, words: readonly LineWord[], input: readonly 
   return { ...inner, parts: [...own, ...inner.parts] }
 }
 
-function explainWrapped(line: Line, wrapper: string, words: readonly LineWord[], operand = ''): Explained {
+function explainWrapped(line: LineScope, wrapper: string, words: readonly LineWord[], operand = ''): Explained {
   if (words.length === 0) {
     if (wrapper === 'ssh' && operand) return { parts: [], effect: changes(`Opens a shell on ${code(operand)}`) }
     return { parts: [], effect: wrapper === 'env' ? reads : unknownEffectOf(wrapper) }
@@ -140,7 +140,12 @@ function explainWrapped(line: Line, wrapper: string, words: readonly LineWord[],
   return { parts, effect: isRemote ? { ...effect, text: `On ${code(operand)}: ${effect.text}` } : effect }
 }
 
-function explainTool(line: Line, tree: CommandNode, words: readonly LineWord[], input: readonly string[]): Explained {
+function explainTool(
+  line: LineScope,
+  tree: CommandNode,
+  words: readonly LineWord[],
+  input: readonly string[],
+): Explained {
   const argv = words.map(({ value }) => value)
   const reading = read(tree, argv)
   // With --help, or a word that is not known yet, no flag can be called missing.
@@ -158,7 +163,11 @@ function explainTool(line: Line, tree: CommandNode, words: readonly LineWord[], 
 }
 
 /** Gives parts their places on the line, and what the shell does to their words. The parts follow the words' order. */
-export function placed({ text, mask }: Line, words: readonly LineWord[], parts: readonly CommandPart[]): LinePart[] {
+export function placed(
+  { text, mask }: LineScope,
+  words: readonly LineWord[],
+  parts: readonly CommandPart[],
+): LinePart[] {
   const masked = maskedArguments(words.map(({ value }) => value)).map(mask)
   let at = 0
   return parts.map((part) => {

@@ -4,7 +4,7 @@ import type { LineAnatomy, LineEffect, LinePart } from '../../../../../preload/c
 import type { TextMask } from '../../../../api/machinery/masking/text-mask.ts'
 import { parseJoined } from '../../../../programs/shell/syntax/joined-substitutions.ts'
 import { code } from '../../../../text/marked-text.ts'
-import { explainCommand, placed, type Line } from './command.ts'
+import { explainCommand, placed, type LineScope } from './command.ts'
 import { changes, unknown } from './effects.ts'
 import { explainRedirection, objectsIn, operatorParts, shellPart } from './syntax.ts'
 import { argumentWords, lineWord, type LineWord, type Names } from './words.ts'
@@ -46,7 +46,7 @@ class LineWalk {
   readonly parts: LinePart[] = []
   readonly effects: LineEffect[] = []
   remark: string | undefined
-  readonly #line: Line
+  readonly #line: LineScope
   /** What the line itself defines. A variable's value is null if it depends on how the line runs. */
   readonly #variables = new Map<string, string | null>()
   readonly #functions = new Set<string>()
