@@ -203,7 +203,7 @@ describe.runIf(hasDesktop)('keys and menus in the desktop app', () => {
     await app.page
       .locator('[data-session]:visible')
       .last()
-      .click({ position: { x: 4, y: 20 } })
+      .click({ position: { x: 1, y: 20 } })
     expect(await app.page.evaluate('document.activeElement.matches(".xterm textarea")')).toBe(true)
 
     await controlClick(await pointAtCommand())

@@ -1,9 +1,9 @@
 <script setup lang="ts">
-import { Copy, X } from '@lucide/vue'
+import { Copy, TextWrap, X } from '@lucide/vue'
 import { FitAddon } from '@xterm/addon-fit'
 import type { Terminal } from '@xterm/xterm'
 import { FocusScope } from 'reka-ui'
-import { nextTick, onBeforeUnmount, ref, shallowRef, useTemplateRef, watch } from 'vue'
+import { computed, nextTick, onBeforeUnmount, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import { counted } from '../../../../main/text/number.ts'
 import { eventChords, pressesKeyOf } from '../../../shared/design/keys.ts'
 import { onResize } from '../../../shared/design/on-resize.ts'
@@ -36,10 +36,16 @@ const { source, blocks, block } = props
 const settings = useSettings()
 const navigation = useNavigation()
 const host = useTemplateRef('host')
+const output = useTemplateRef('output')
 const search = useTemplateRef('search')
 const lines = shallowRef<readonly BufferLine[]>([])
 const isCut = ref(false)
 const hasSelection = ref(false)
+/** A table that wraps cannot be read, so it scrolls sideways, until the user chooses. */
+const isTable = ref(false)
+const chosenWrap = ref<boolean>()
+const wraps = computed(() => chosenWrap.value ?? !isTable.value)
+const scrolledPx = ref(0)
 
 const { fontFamily, fontSize, minimumContrastRatio, screenReaderMode } = source.options as Required<Terminal['options']>
 const terminal = outputTerminal({
@@ -53,6 +59,7 @@ const fit = new FitAddon()
 terminal.loadAddon(fit)
 const writer = new MarkedWriter(terminal)
 const spans = new SpanIndex(terminal, writer)
+writer.onRun((run) => (isTable.value ||= run.some(({ meaning }) => meaning.type === 'column')))
 useWebLinks(terminal)
 terminal.attachCustomKeyEventHandler(() => false)
 terminal.onSelectionChange(() => (hasSelection.value = terminal.hasSelection()))
@@ -60,6 +67,9 @@ terminal.onSelectionChange(() => (hasSelection.value = terminal.hasSelection()))
 const hideCursor = '\x1b[?25l'
 /** A command that still runs is read again this often. */
 const followMs = 500
+/** Longer lines always wrap, because every row takes memory for the whole width. */
+const columnsMax = 320
+const sidewaysPx = 80
 let written = block.from
 let isAtStart = false
 let isClosed = false
@@ -89,10 +99,17 @@ function readLines(): void {
   isCut.value ||= hasOverflowed(terminal)
 }
 
+function refit(): void {
+  const { cols, rows } = fit.proposeDimensions() ?? terminal
+  const widest = wraps.value ? 0 : lines.value.reduce((most, { text }) => Math.max(most, text.length), 0)
+  if (cols > 0 && rows > 0) terminal.resize(Math.max(cols, Math.min(widest, columnsMax)), rows)
+}
+watch([wraps, lines], refit)
+
 onResize(
   () => [host.value],
   () => {
-    if (terminal.element) return fit.fit()
+    if (terminal.element) return refit()
     terminal.open(host.value!)
     terminal.textarea?.setAttribute('aria-label', 'Output')
     fit.fit()
@@ -140,6 +157,8 @@ const outputKeys: typeof keys = {
   ...keys,
   Home: keys['mod+Home']!,
   End: keys['mod+End']!,
+  ArrowLeft: () => output.value?.scrollBy(-sidewaysPx, 0),
+  ArrowRight: () => output.value?.scrollBy(sidewaysPx, 0),
   ' ': keys['PageDown']!,
   '/': keys['mod+f']!,
   'mod+a': () => terminal.selectAll(),
@@ -173,11 +192,18 @@ function onKey(event: KeyboardEvent): void {
       <div class="bar">
         <StateMark :mark="markOf(block)" :label="statusText(block)" />
         <span class="command fact" :title="block.text">{{ block.text || 'Output' }}</span>
-        <span class="facts second">
-          {{ isCut ? 'The last ' : '' }}{{ counted(lines.length, 'line') }}
-          <template v-if="block.state !== 'succeeded'"> · {{ statusText(block) }}</template>
-        </span>
+        <span class="count second">{{ isCut ? 'The last ' : '' }}{{ counted(lines.length, 'line') }}</span>
+        <span class="status second">{{ block.state === 'succeeded' ? '' : statusText(block) }}</span>
         <OutputSearch ref="search" :terminal="terminal" :lines="lines" />
+        <button
+          class="icon-button"
+          aria-label="Wrap long lines"
+          title="Wrap long lines"
+          :aria-pressed="wraps"
+          @click="chosenWrap = !wraps"
+        >
+          <TextWrap :size="14" />
+        </button>
         <button class="icon-button" aria-label="Copy output" title="Copy output" @click="emit('copy')">
           <Copy :size="14" />
         </button>
@@ -191,7 +217,9 @@ function onKey(event: KeyboardEvent): void {
         </button>
       </div>
       <p v-if="isCut" class="cut">{{ cutNote }} To keep all of an output, send it to a file.</p>
-      <div class="output"><div ref="host" class="host" /></div>
+      <div ref="output" class="output" :class="{ wraps }" @scroll="scrolledPx = output!.scrollLeft">
+        <div ref="host" class="host" :style="{ '--scrolled': `${scrolledPx}px` }" />
+      </div>
       <TerminalLinks :terminal="terminal" :spans="spans" active />
     </FocusScope>
   </Teleport>
@@ -219,7 +247,7 @@ function onKey(event: KeyboardEvent): void {
   border-bottom: 1px solid var(--hairline);
 }
 .command,
-.facts {
+.status {
   overflow: hidden;
   text-overflow: ellipsis;
   white-space: nowrap;
@@ -227,8 +255,14 @@ function onKey(event: KeyboardEvent): void {
 .command {
   font-weight: 600;
 }
-.facts {
-  flex: 1 0.2 auto;
+.count {
+  flex: none;
+}
+.status {
+  flex: 1 4 auto;
+}
+[aria-pressed='true'] {
+  background: var(--depth-hover);
 }
 .bar > .icon-button {
   flex: none;
@@ -240,6 +274,14 @@ function onKey(event: KeyboardEvent): void {
 .output {
   position: relative;
   flex: 1;
+  overflow: auto hidden;
+}
+.wraps {
+  overflow: clip;
+}
+/* It stays at the right edge while the output scrolls sideways. */
+.host :deep(.scrollbar.vertical) {
+  translate: var(--scrolled);
 }
 .host {
   position: absolute;

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ChevronDown, ChevronUp } from '@lucide/vue'
 import type { Terminal } from '@xterm/xterm'
-import { computed, ref, useTemplateRef, watch } from 'vue'
+import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
 import { countText } from '../../../../main/text/number.ts'
 import { cellsOf, type BufferLine } from '../links/buffer-lines.ts'
 import { screenOf } from '../cells/cells.ts'
@@ -52,6 +52,9 @@ function show(at: number): void {
   const row = cellsOf(terminal.buffer.normal, match.line, match.at, 1).start.y - 1
   if (row < top.value || row >= top.value + terminal.rows)
     terminal.scrollToLine(Math.max(0, row - (terminal.rows >> 1)))
+  void nextTick(() =>
+    screenOf(terminal)?.querySelector('.current')?.scrollIntoView({ block: 'nearest', inline: 'nearest' }),
+  )
 }
 
 watch(query, () =>
@@ -129,6 +132,7 @@ input {
   border-radius: 2px;
   background: color-mix(in srgb, var(--accent) 22%, transparent);
   pointer-events: none;
+  scroll-margin-inline: 60px;
 }
 .current {
   outline: 2px solid var(--accent);

@@ -4,6 +4,9 @@ import { joinOutput } from '../../../../main/text/marked-output.ts'
 import type { Moment } from '../../../../preload/contract/terminal-marks.ts'
 import { MarkedWriter } from '../marked-writer.ts'
 import { Blocks, dotRow } from './blocks.ts'
+import { logSizeMax } from './output-log.ts'
+import { findMatches } from './output-search.ts'
+import { outputText } from './output.ts'
 
 type Piece = string | Moment
 const prompt = (shell = 'a', isContinued = false): Piece[] => [
@@ -103,4 +106,36 @@ test('after a reload in the middle of an output, its start is known to be missin
   await print('98\n99\n', end(), prompt())
   expect(blocks.last.value).toMatchObject({ text: '', state: 'succeeded' })
   expect(blocks.last.value!.from).toBeLessThan(blocks.log.start)
+})
+
+test('a copy keeps tabs and long lines, and drops colours and what was overwritten', async () => {
+  const { blocks, print, each } = screen()
+  const long = 'x '.repeat(25)
+  await print(
+    enter('a'),
+    `\x1b[1;31ma\x1b[0m\tb\n${long}\n`,
+    end(),
+    enter('b'),
+    `10%\r100%\n${long}\n`,
+    end(),
+    prompt(),
+  )
+  expect(await Promise.all(each((block) => outputText(blocks, block, { cols: 20, rows: 8 })))).toEqual([
+    { text: `a\tb\n${long}`, isCut: false },
+    { text: `100%\n${long}`, isCut: false },
+  ])
+})
+
+test('a copy says when the log has dropped the start', async () => {
+  const { blocks, print } = screen()
+  await print(enter('yes'), 'first\n')
+  for (const letter of 'xyz') blocks.record({ data: letter.repeat(logSizeMax / 2) })
+  const { text, isCut } = await outputText(blocks, blocks.last.value!, {})
+  expect([text[0], text.length, isCut]).toEqual(['z', logSizeMax / 2, true])
+})
+
+test('a search takes its text literally, in either case', () => {
+  const lines = ['İ a.b[0] axb0 A.B[0]'].map((text) => ({ text, firstRow: 0, lastRow: 0 }))
+  expect(findMatches(lines, 'a.b[0]').map(({ at }) => at)).toEqual([2, 14])
+  expect(findMatches(lines, '\\')).toEqual([])
 })
