@@ -158,7 +158,7 @@ test("a suggestion starts in the cursor's cell, is not in the terminal's text, a
   expect(await suggestion().count()).toBe(0)
 })
 
-test('the list fits a split terminal beside the picture, and shows a cut description whole', async () => {
+test('the list fits a split terminal beside the picture, and shows a cut name or description whole', async () => {
   await page.setViewportSize({ width: 1500, height: 620 })
   await bridge.call('settings.set', { terminalFontSize: 16, layout: { terminalBeside: true } })
   await press('ControlOrMeta+Shift+5')
@@ -178,8 +178,10 @@ test('the list fits a split terminal beside the picture, and shows a cut descrip
   await expectPlaced()
   await picture('cut')
   await startLine('kubectl explain pod.spec.')
-  await press('Tab', 'ArrowDown')
-  await list().getByRole('option', { selected: true }).waitFor()
+  await press('Tab', 'a', 'u', 't', 'o', 'ArrowDown')
+  const description = await list().getByRole('option', { selected: true }).locator('.description').innerText()
+  expect(description).toContain('service account token')
+  await card().locator('.whole', { hasText: description }).waitFor()
   await expectPlaced()
   await picture('beside')
 })

@@ -147,6 +147,17 @@ test('a partial choice leads on, whether Tab, Enter or a click takes it', async 
   expect(session.line).not.toHaveProperty('list')
 })
 
+test('a flag leads on to its values, and a guess is listed but never inserted unasked', async () => {
+  const session = await login()
+  await session.press('kubectl run web --dry', tab)
+  expect([session.line.text, session.labels]).toEqual(['kubectl run web --dry-run=', ['client', 'server', 'none']])
+  expect(await session.press('\x03', 'kubectl get pods --lector', tab)).toMatchObject({
+    text: 'kubectl get pods --lector',
+  })
+  const guess = session.line.list!.choices.find(({ label }) => label.endsWith(' --selector='))!
+  expect(await session.press(guess.keys)).toMatchObject({ text: 'kubectl get pods --selector=' })
+})
+
 test('Tab says that it found nothing, until the next key', async () => {
   const session = await login()
   expect((await session.press('ls qq', tab)).list).toMatchObject({ total: 0 })

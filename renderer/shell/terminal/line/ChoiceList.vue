@@ -12,10 +12,16 @@ const props = defineProps<{ terminal: Terminal; line: EditedLine; list: ShownCho
 const indent = 15
 /** How far a wheel turns for each row, in px. */
 const wheelStep = 24
+/** A longer label widens its column only while it is in sight. */
+const usualLabelMax = 20
 const id = useId()
 const box = useTemplateRef('box')
 const selected = computed(() => props.list.choices[(props.list.selected ?? -1) - props.list.first])
 const isDescribed = computed(() => props.list.choices.some(({ description }) => description))
+const scrolls = computed(() => props.list.total > props.list.choices.length)
+const labelLength = computed(() =>
+  Math.max(Math.min(props.list.labelLength, usualLabelMax), ...props.list.choices.map(({ label }) => label.length)),
+)
 const isSelectedCut = ref(false)
 
 function findCells(): Cells {
@@ -78,8 +84,8 @@ watchEffect((onCleanup) => {
   <CellCard v-slot="{ side }" :terminal="terminal" :cells="cells" :indent="indent">
     <div
       class="choice-list"
-      :class="[side, { described: isDescribed }]"
-      :style="{ '--label-length': list.labelLength }"
+      :class="[side, { described: isDescribed, scrolls }]"
+      :style="{ '--label-length': labelLength }"
       @mousedown.prevent
       @wheel.passive="turn"
     >
@@ -101,7 +107,7 @@ watchEffect((onCleanup) => {
       </div>
       <p role="status" class="note">
         <template v-if="list.total === 0">Tab has no choices here.</template>
-        <template v-else-if="list.total > list.choices.length">
+        <template v-else-if="scrolls">
           {{ countText(list.total - list.choices.length) }} more. Type to narrow the list.
         </template>
       </p>
@@ -117,13 +123,14 @@ watchEffect((onCleanup) => {
 .choice-list {
   display: flex;
   flex-direction: column;
-  max-width: min(720px, 100vw - 18px);
+  max-width: min(660px, 100vw - 18px);
   padding: 6px;
   cursor: default;
   user-select: none;
 }
-.described {
-  width: 720px;
+/* Descriptions that scroll into sight do not change its width. */
+.described.scrolls {
+  width: 660px;
 }
 [role='option'] {
   display: flex;
@@ -154,7 +161,7 @@ watchEffect((onCleanup) => {
 .described [role='option'] .choice-label {
   flex: none;
   width: calc(var(--label-length) * 1ch + 2px);
-  max-width: 45%;
+  max-width: 40ch;
 }
 .description {
   flex: 1;
