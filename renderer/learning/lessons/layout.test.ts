@@ -40,6 +40,16 @@ test('a terminal that the user maximised stays so until a page shows a view', as
   expect([useTerminals().maximised, useNavigation().place.view]).toEqual([false, 'storage'])
 })
 
+test('a page that shows a table is not limited to the terminal’s namespace', async () => {
+  withLab()
+  const { turn } = open('tour')
+  useNavigation().shellNamespace = 'default'
+  await turn(1, '', 'storage')
+  expect(useNavigation().namespaces).toEqual(['default'])
+  await turn(2, '', 'objects/configmaps')
+  expect(useNavigation().namespaces).toEqual([])
+})
+
 test("a task and its debrief do not change the user's saved layout", async () => {
   withLab()
   const settings = useSettings()

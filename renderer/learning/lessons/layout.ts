@@ -28,6 +28,8 @@ export function useLessonLayout(state: () => LessonState, fittingWidth: () => nu
       lastPage = `${id} ${pageIndex}`
       // The first page navigates, because the previous route belongs to another cluster.
       if ((page.view || isFirst) && !isComparing) navigation.open(startingPlace(page.view))
+      // A page's table shows what the page is about, in whichever namespace that is.
+      if (startingPlace(page.view).view === 'objects') navigation.widenTables()
       if (!handsOnKinds.includes(kind)) return
       if (isFirst) settings.openTerminalTemporarily()
       if (settings.terminalOpen) terminals.focus()

@@ -98,6 +98,7 @@ function showApplied(objects: readonly ApiObject[]): void {
   if (isFile || draft.value) return
   const reference = referenceTo(objects.at(-1)!)
   const resource = discovery.forKind(reference)
+  if (navigation.foreign(reference.namespace)) navigation.widenTables()
   navigation.go('objects', resource ? resourceName(resource) : 'pods')
   navigation.selectObject(reference)
 }

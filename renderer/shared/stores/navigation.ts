@@ -124,6 +124,8 @@ export const useNavigation = defineStore('navigation', () => {
     /** The namespaces that tables are limited to; none means all. Until the user chooses, it is the terminal's. */
     namespaces,
     shellNamespace,
+    /** Shows all namespaces in tables, unless the user has chosen some. */
+    widenTables: (): void => void (chosenNamespaces.value ??= []),
     /** `namespace`, unless it is the current one: the only one that tables are limited to, or else `default`. */
     foreign: (namespace: string | undefined): string | undefined => {
       const current = namespaces.value.length === 1 ? namespaces.value[0] : 'default'
