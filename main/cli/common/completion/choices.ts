@@ -44,7 +44,7 @@ export function fromCobra({ candidates, directive }: Completion): Candidate[] {
 
 const lineLength = 80
 
-/** Shortens a help text to its first sentence, and that to its first clause if it is still long. */
+/** Shortens a help text to its first sentence, and that to its first clause if it is still long. The list cuts the rest. */
 export function shortLine(text: string): string {
   let line = text
     .trim()
@@ -52,7 +52,6 @@ export function shortLine(text: string): string {
     .replace(/\s+/g, ' ')
     .trim()
   if (line.length > lineLength) line = line.replace(/(?<=.{20})(?:[;:] | \().*/, '')
-  if (line.length > lineLength) line = line.slice(0, lineLength).replace(/,? \S*$/, '…')
   return line.charAt(0).toUpperCase() + line.slice(1)
 }
 
