@@ -86,7 +86,10 @@ function describeRules(out: Description, title: string, rules: Rules): void {
   out.write(1, `${title}:\n`)
   if (stabilizationWindowSeconds !== undefined)
     out.write(2, `Stabilization Window: ${stabilizationWindowSeconds} seconds\n`)
-  if (policies.length > 0) out.write(2, `Select Policy: ${selectPolicy}\n    Policies:\n`)
+  if (policies.length > 0) {
+    out.write(2, `Select Policy: ${selectPolicy}\n`)
+    out.write(2, 'Policies:\n')
+  }
   for (const { type, value, periodSeconds } of policies)
     out.write(3, `- Type: ${type}\tValue: ${value}\tPeriod: ${periodSeconds} seconds\n`)
 }

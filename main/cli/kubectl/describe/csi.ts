@@ -16,7 +16,10 @@ export async function describeCsiNode(node: CSINode, describing: DescribeContext
   for (const { name, nodeID, allocatable, topologyKeys } of spec.drivers ?? []) {
     out.write(2, `${name}:\n`)
     out.write(3, `Node ID:\t${nodeID}\n`)
-    if (allocatable?.count !== undefined) out.write(3, `Allocatables:\n        Count:\t${allocatable.count}\n`)
+    if (allocatable?.count !== undefined) {
+      out.write(3, 'Allocatables:\n')
+      out.write(4, `Count:\t${allocatable.count}\n`)
+    }
     if (topologyKeys) out.write(3, `Topology Keys:\t[${topologyKeys.join(' ')}]\n`)
   }
   describeEvents(out, await eventsOf(node, describing), describing.now)

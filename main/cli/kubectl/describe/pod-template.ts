@@ -26,8 +26,10 @@ export function describePodTemplate(out: Description, template: PodTemplateSpec 
 }
 
 export function describeSchedulingGroup(out: Description, spec: PodSpec | undefined, indent = ''): void {
-  if (spec?.schedulingGroup)
-    out.line(`${indent}SchedulingGroup:\n  PodGroupName:\t${spec.schedulingGroup.podGroupName ?? ''}`)
+  if (spec?.schedulingGroup) {
+    out.line(`${indent}SchedulingGroup:`)
+    out.write(1, `PodGroupName:\t${spec.schedulingGroup.podGroupName ?? ''}\n`)
+  }
 }
 
 export function describeSpreadConstraints(

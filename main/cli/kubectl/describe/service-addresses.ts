@@ -18,7 +18,8 @@ export async function describeServiceCidr(range: ServiceCIDR, describing: Descri
   const conditions = range.status?.conditions ?? []
   out.line(`CIDRs:\t${range.spec?.cidrs?.join(', ') ?? ''}`)
   if (conditions.length > 0) {
-    out.line('Status:\nConditions:')
+    out.line('Status:')
+    out.line('Conditions:')
     out.write(1, 'Type\tStatus\tLastTransitionTime\tReason\tMessage\n')
     out.write(1, '----\t------\t------------------\t------\t-------\n')
   }
@@ -32,9 +33,11 @@ export async function describeIpAddress(address: IPAddress, describing: Describe
   const out = heading(address)
   if (address.spec?.parentRef) {
     const { group = '', resource, namespace = '', name } = address.spec.parentRef
-    out.line(
-      `Parent Reference:\n  Group:\t${group}\n  Resource:\t${resource}\n  Namespace:\t${namespace}\n  Name:\t${name}`,
-    )
+    out.line('Parent Reference:')
+    out.write(1, `Group:\t${group}\n`)
+    out.write(1, `Resource:\t${resource}\n`)
+    out.write(1, `Namespace:\t${namespace}\n`)
+    out.write(1, `Name:\t${name}\n`)
   }
   describeEvents(out, await eventsOf(address, describing), describing.now)
   return out

@@ -272,11 +272,14 @@ function describeSourceLines(out: Description, { type, lines }: SourceText, sour
 
 function describeProjected(out: Description, { sources = [] }: NonNullable<Volume['projected']>): void {
   for (const { secret, downwardAPI, configMap, serviceAccountToken } of sources ?? []) {
-    if (secret) out.write(2, `SecretName:\t${secret.name ?? ''}\n    Optional:\t${secret.optional ?? false}\n`)
-    else if (downwardAPI) out.write(2, 'DownwardAPI:\ttrue\n')
-    else if (configMap)
-      out.write(2, `ConfigMapName:\t${configMap.name ?? ''}\n    Optional:\t${configMap.optional ?? false}\n`)
-    else if (serviceAccountToken)
+    if (secret) {
+      out.write(2, `SecretName:\t${secret.name ?? ''}\n`)
+      out.write(2, `Optional:\t${secret.optional ?? false}\n`)
+    } else if (downwardAPI) out.write(2, 'DownwardAPI:\ttrue\n')
+    else if (configMap) {
+      out.write(2, `ConfigMapName:\t${configMap.name ?? ''}\n`)
+      out.write(2, `Optional:\t${configMap.optional ?? false}\n`)
+    } else if (serviceAccountToken)
       out.write(2, `TokenExpirationSeconds:\t${serviceAccountToken.expirationSeconds ?? 0}\n`)
   }
 }
