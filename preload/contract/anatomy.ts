@@ -15,7 +15,7 @@ export interface CommandPart {
 }
 
 /** A part of a line that has not run. Its secret values are masked. */
-export interface LinePart extends CommandPart {
+export interface ExplainedPart extends CommandPart {
   /** Shown in place of `words`: the part as it was typed, with its quotes. */
   readonly text?: string | undefined
   /** In UTF-16 units of the edited line. Negative on the earlier lines of a continued command. */
@@ -31,7 +31,7 @@ export interface LineEffect {
 
 export interface LineAnatomy {
   /** In the order of the line. The parts of `$(…)` lie inside the word that holds it. */
-  readonly parts: readonly LinePart[]
+  readonly parts: readonly ExplainedPart[]
   /** One that `reads`, or else everything that the line would or might change. */
   readonly effects: readonly LineEffect[]
   /** Such as that the line is not finished. */

@@ -1,6 +1,6 @@
 import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 import { fieldsOf, withEntry, withoutEntry, type KubeConfig } from '../common/config/kubeconfig.ts'
-import { Tool, version, wrapping, type ToolParts } from './tool.ts'
+import { Switcher, version, wrapping, type ToolParts } from './tool.ts'
 
 const usage = `Manage and switch between kubectl contexts.
 
@@ -27,7 +27,7 @@ const options = [
 const stateFile = 'kubectx'
 
 export function runKubectx(argv: readonly string[], parts: ToolParts): Promise<number> {
-  const tool = new Tool(parts)
+  const tool = new Switcher(parts)
   return tool.run(async () => {
     const described = async (): Promise<string[]> =>
       ((await tool.config()).contexts ?? []).map(({ name, context }) => `${name}\tCluster ${context.cluster ?? ''}`)
@@ -71,13 +71,13 @@ function naturally(a: string, b: string): number {
   return first! < second! ? -1 : Number(first! > second!)
 }
 
-async function list(tool: Tool): Promise<void> {
+async function list(tool: Switcher): Promise<void> {
   if (!tool.hasConfig) return tool.warn('kubeconfig file not found')
   const config = await tool.config()
   tool.list((config.contexts ?? []).map(({ name }) => String(name)).sort(naturally), config['current-context'])
 }
 
-async function switchTo(tool: Tool, target: string): Promise<void> {
+async function switchTo(tool: Switcher, target: string): Promise<void> {
   const name = target === '-' ? tool.previous(stateFile) : target
   if (target === '-' && name === '') throw new Error('no previous context found')
   const config = await tool.config()
@@ -87,7 +87,7 @@ async function switchTo(tool: Tool, target: string): Promise<void> {
   tool.succeed(`Switched to context "${tool.coloured('success', name)}".`)
 }
 
-async function rename(tool: Tool, target: string, newName: string): Promise<void> {
+async function rename(tool: Switcher, target: string, newName: string): Promise<void> {
   const config = await tool.config()
   const current = config['current-context'] ?? ''
   const oldName = target === '.' ? current : target
@@ -107,7 +107,7 @@ async function rename(tool: Tool, target: string, newName: string): Promise<void
   tool.succeed(`Context ${tool.coloured('success', oldName)} renamed to ${tool.coloured('success', newName)}.`)
 }
 
-async function remove(tool: Tool, target: string): Promise<void> {
+async function remove(tool: Switcher, target: string): Promise<void> {
   const config = await wrapping('error deleting context ""', () => tool.config())
   const name = target === '.' ? (config['current-context'] ?? '') : target
   const failure = (reason: string): Error => new Error(`error deleting context "${name}": ${reason}`)

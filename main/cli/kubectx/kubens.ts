@@ -2,7 +2,7 @@ import { namespaceKind } from '../../api/kinds/core/cluster/namespace.ts'
 import { StatusError } from '../../api/machinery/status-error.ts'
 import { withEntry } from '../common/config/kubeconfig.ts'
 import { currentContext } from './kubectx.ts'
-import { Tool, version, wrapping, type ToolParts } from './tool.ts'
+import { Switcher, version, wrapping, type ToolParts } from './tool.ts'
 
 const usage = `Switch between Kubernetes namespaces.
 
@@ -26,7 +26,7 @@ const options = [
 const isForce = (word: string): boolean => word === '-f' || word === '--force'
 
 export function runKubens(argv: readonly string[], parts: ToolParts): Promise<number> {
-  const tool = new Tool(parts)
+  const tool = new Switcher(parts)
   return tool.run(async () => {
     if (await tool.complete(argv, options, () => namespaces(tool))) return
     const [word, other] = argv
@@ -53,7 +53,7 @@ export function runKubens(argv: readonly string[], parts: ToolParts): Promise<nu
 
 /** The current context and its namespace. `failure` begins the message for a context that has no entry. */
 async function position(
-  tool: Tool,
+  tool: Switcher,
   failure: (context: string) => string,
 ): Promise<{ context: string; namespace: string }> {
   const config = await tool.config()
@@ -63,7 +63,7 @@ async function position(
   return { context, namespace: entry.context.namespace ?? 'default' }
 }
 
-function namespaces(tool: Tool): Promise<string[]> {
+function namespaces(tool: Switcher): Promise<string[]> {
   return wrapping(
     'could not list namespaces (is the cluster accessible?): failed to list namespaces from k8s API',
     async () => {
@@ -73,7 +73,7 @@ function namespaces(tool: Tool): Promise<string[]> {
   )
 }
 
-function exists(tool: Tool, name: string): Promise<boolean> {
+function exists(tool: Switcher, name: string): Promise<boolean> {
   const failure = 'failed to query if namespace exists (is cluster accessible?)'
   return wrapping(`${failure}: failed to query namespace ${JSON.stringify(name)} from k8s API`, async () => {
     if (name === '') throw new Error('resource name may not be empty')
@@ -88,7 +88,7 @@ function exists(tool: Tool, name: string): Promise<boolean> {
   })
 }
 
-async function switchTo(tool: Tool, target: string, isForced: boolean): Promise<void> {
+async function switchTo(tool: Switcher, target: string, isForced: boolean): Promise<void> {
   if (target.startsWith('-') && target !== '-') throw new Error(`unsupported option ${JSON.stringify(target)}`)
   const { context, namespace } = await position(tool, () => 'failed to get current namespace')
   const stateFile = `kubens/${context}`

@@ -32,7 +32,7 @@ export async function wrapping<T>(prefix: string, work: () => T | Promise<T>): P
 }
 
 /** One run of kubectx or kubens. */
-export class Tool {
+export class Switcher {
   readonly #parts: ToolParts
   /** They take none of kubectl's flags. */
   readonly #flags: FlagValues = parseCommandFlags(globalFlags, []).values

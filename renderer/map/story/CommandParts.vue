@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { TriangleAlert } from '@lucide/vue'
-import type { CommandPart, LinePart } from '../../../preload/contract/anatomy.ts'
+import type { CommandPart, ExplainedPart } from '../../../preload/contract/anatomy.ts'
 import { wordsText } from '../../../main/explain/story/share/command-text.ts'
 
-type Part = CommandPart & Pick<LinePart, 'text'>
+type Part = CommandPart & Pick<ExplainedPart, 'text'>
 
 /** `current` is the part at the cursor of a line that is being typed. */
 const props = defineProps<{ parts: readonly Part[]; showsSecrets: boolean; current?: Part | undefined }>()

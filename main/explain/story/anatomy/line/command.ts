@@ -1,5 +1,5 @@
 /** Explains one simple command: its alias, programs such as `sudo` in front of it, and its own words. */
-import type { CommandPart, LineEffect, LinePart } from '../../../../../preload/contract/anatomy.ts'
+import type { CommandPart, LineEffect, ExplainedPart } from '../../../../../preload/contract/anatomy.ts'
 import { maskedArguments } from '../../../../../preload/contract/secret-values.ts'
 import { read, useOf, type CommandNode } from '../../../../api/machinery/flags/reading.ts'
 import type { TextMask } from '../../../../api/machinery/masking/text-mask.ts'
@@ -16,16 +16,16 @@ import { operandHelp } from './operands.ts'
 import { optionPart } from './options.ts'
 import { programEffect } from './program-effects.ts'
 import { toolEffect } from './tool-effects.ts'
-import { aliasWords, type LineWord, type Names } from './words.ts'
+import { aliasWords, type LineWord, type ShellNames } from './words.ts'
 
 export interface LineScope {
   readonly text: string
-  readonly names: Names
+  readonly names: ShellNames
   readonly mask: TextMask
 }
 
 export interface Explained {
-  readonly parts: readonly LinePart[]
+  readonly parts: readonly ExplainedPart[]
   readonly effect: LineEffect
 }
 
@@ -44,7 +44,7 @@ const capitalised = (text: string): string => text.charAt(0).toUpperCase() + tex
 
 /** `input` names the objects of the here-document that the command reads. */
 export function explainCommand(line: LineScope, typed: readonly LineWord[], input: readonly string[]): Explained {
-  const parts: LinePart[] = []
+  const parts: ExplainedPart[] = []
   const expanded = new Set<string>()
   let words = typed
   for (let [first] = words; first && !expanded.has(first.value); [first] = words) {
@@ -74,7 +74,7 @@ const programPart = ({ value }: LineWord, help: string): CommandPart => ({
   help,
 })
 
-function unread(line: LineScope, words: readonly LineWord[], help = 'An argument'): LinePart[] {
+function unread(line: LineScope, words: readonly LineWord[], help = 'An argument'): ExplainedPart[] {
   if (words.length === 0) return []
   return placed(line, words, [{ words: words.map(({ value }) => value), role: 'unread', label: '', help }])
 }
@@ -167,7 +167,7 @@ export function placed(
   { text, mask }: LineScope,
   words: readonly LineWord[],
   parts: readonly CommandPart[],
-): LinePart[] {
+): ExplainedPart[] {
   const masked = maskedArguments(words.map(({ value }) => value)).map(mask)
   let at = 0
   return parts.map((part) => {

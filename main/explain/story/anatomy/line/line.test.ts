@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { lineAnatomy } from './line.ts'
-import type { Names } from './words.ts'
+import type { ShellNames } from './words.ts'
 
 const aliases = new Map(Object.entries({ kg: 'kubectl get', kgp: 'kg pods', ls: 'ls -l', both: 'ls; rm x' }))
 const variables = new Map(Object.entries({ do: '--dry-run=client -o yaml', NS: 'shop', TOKEN: 'hunter2-hunter2' }))
-const names: Names = {
+const names: ShellNames = {
   alias: (name) => aliases.get(name),
   variable: (name) => variables.get(name),
   isFunction: (name) => name === 'deploy',

@@ -1,13 +1,13 @@
 /** Takes a line apart before it runs. */
 import { forEachChild, type Command, type ParsedScript, type Redirection, type SyntaxNode } from 'unbash'
-import type { LineAnatomy, LineEffect, LinePart } from '../../../../../preload/contract/anatomy.ts'
+import type { LineAnatomy, LineEffect, ExplainedPart } from '../../../../../preload/contract/anatomy.ts'
 import type { TextMask } from '../../../../api/machinery/masking/text-mask.ts'
 import { parseJoined } from '../../../../programs/shell/syntax/joined-substitutions.ts'
 import { code } from '../../../../text/marked-text.ts'
 import { explainCommand, placed, type LineScope } from './command.ts'
 import { changes, unknown } from './effects.ts'
 import { explainRedirection, objectsIn, operatorParts, shellPart } from './syntax.ts'
-import { argumentWords, lineWord, type LineWord, type Names } from './words.ts'
+import { argumentWords, lineWord, type LineWord, type ShellNames } from './words.ts'
 
 const lengthMax = 100_000
 const partsMax = 400
@@ -15,7 +15,7 @@ const mistakeRemark = 'Check the marked words first. As it stands, the line may 
 const changesShell = changes('Changes this shell’s variables or aliases')
 
 /** `earlier` is the finished lines of a continued command. Places count from the start of `typed`. */
-export function lineAnatomy(earlier: string, typed: string, names: Names, mask: TextMask): LineAnatomy {
+export function lineAnatomy(earlier: string, typed: string, names: ShellNames, mask: TextMask): LineAnatomy {
   const text = earlier + typed
   if (text.length > lengthMax) return { parts: [], effects: [unknown('This text is too long to explain')] }
   const script = parseJoined(text)
@@ -43,7 +43,7 @@ function syntaxRemark({ errors: [error] = [] }: ParsedScript, text: string): str
 }
 
 class LineWalk {
-  readonly parts: LinePart[] = []
+  readonly parts: ExplainedPart[] = []
   readonly effects: LineEffect[] = []
   remark: string | undefined
   readonly #line: LineScope
@@ -53,8 +53,8 @@ class LineWalk {
   readonly #aliases = new Map<string, { readonly text: string; readonly end: number }>()
   #position = 0
 
-  constructor(text: string, shell: Names, mask: TextMask) {
-    const names: Names = {
+  constructor(text: string, shell: ShellNames, mask: TextMask) {
+    const names: ShellNames = {
       program: (name) => shell.program(name),
       variable: (name) => (this.#variables.has(name) ? this.#variables.get(name) : shell.variable(name)),
       isFunction: (name) => this.#functions.has(name) || shell.isFunction(name),

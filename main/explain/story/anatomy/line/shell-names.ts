@@ -2,7 +2,7 @@ import { at } from '../../../../node-commands/installed-tools.ts'
 import type { DirectoryInode, FileInode } from '../../../../node/runtime/files/inode.ts'
 import type { Interpreter } from '../../../../programs/shell/execution/interpreter.ts'
 import { specialVariables } from '../../../../programs/shell/variables/special-variables.ts'
-import type { Names } from './words.ts'
+import type { ShellNames } from './words.ts'
 
 const systemFolder = /^(?:\/usr(?:\/local)?)?\/s?bin$/
 
@@ -10,8 +10,8 @@ const systemFolder = /^(?:\/usr(?:\/local)?)?\/s?bin$/
  * Looks names up in a waiting shell, without a trace. Reading `$RANDOM` would advance it, and a path may lead to the
  * workspace, whose reads are recorded. So this reads no special variable, and follows no link.
  */
-export function namesIn({ state, context }: Interpreter, nodeRoot: DirectoryInode | undefined): Names {
-  const variable: Names['variable'] = (name) => {
+export function namesIn({ state, context }: Interpreter, nodeRoot: DirectoryInode | undefined): ShellNames {
+  const variable: ShellNames['variable'] = (name) => {
     if (specialVariables[state.flavour].has(name)) return null
     const value = state.variables.visible.get(name)?.value
     return value === undefined || typeof value === 'string' ? value : null

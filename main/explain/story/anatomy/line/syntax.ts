@@ -1,7 +1,7 @@
 /** Explains the shell's own words: operators, keywords and redirections. */
 import type { HereDoc, Redirection } from 'unbash'
 import { parseAllDocuments } from 'yaml'
-import type { LineEffect, LinePart } from '../../../../../preload/contract/anatomy.ts'
+import type { LineEffect, ExplainedPart } from '../../../../../preload/contract/anatomy.ts'
 import { code, unmarked } from '../../../../text/marked-text.ts'
 import { byName, changes, listed, reads } from './effects.ts'
 
@@ -28,7 +28,7 @@ const meanings = byName({
   '{': 'Groups commands',
 })
 
-export const shellPart = (start: number, end: number, text: string, help: string): LinePart => ({
+export const shellPart = (start: number, end: number, text: string, help: string): ExplainedPart => ({
   words: [],
   role: 'shell',
   label: '',
@@ -39,7 +39,7 @@ export const shellPart = (start: number, end: number, text: string, help: string
 })
 
 /** The operators, keywords and comments in text that belongs to no command. */
-export function operatorParts(text: string, offset: number): LinePart[] {
+export function operatorParts(text: string, offset: number): ExplainedPart[] {
   return [...text.matchAll(/#.*|&&|\|[|&]|;;|\w+|\S/g)].flatMap(({ 0: token, index }) => {
     const isComment = token.startsWith('#')
     const help = isComment ? 'A comment, which the shell ignores' : meanings.get(token)
@@ -60,7 +60,7 @@ export function objectsIn({ body }: HereDoc): string[] {
   return objects.length === documents.length ? objects : []
 }
 
-function hereDocumentParts(document: HereDoc, typed: string): LinePart[] {
+function hereDocumentParts(document: HereDoc, typed: string): ExplainedPart[] {
   const { pos, end, delimiter, body, closing } = document
   const last = delimiter?.value ?? ''
   const expansion = delimiter?.quoted ? 'They are taken as written' : 'The shell fills in their variables'
@@ -79,10 +79,10 @@ function hereDocumentParts(document: HereDoc, typed: string): LinePart[] {
 
 const streamNames: Readonly<Record<string, string>> = { '0': 'the input', '1': 'the output', '2': 'the errors' }
 
-export function explainRedirection(node: Redirection, line: string): { parts: LinePart[]; effect: LineEffect } {
+export function explainRedirection(node: Redirection, line: string): { parts: ExplainedPart[]; effect: LineEffect } {
   const typed = line.slice(node.pos, node.end)
   if (node.type === 'HereDoc') return { parts: hereDocumentParts(node, typed), effect: reads }
-  const only = (help: string, effect = reads, text = typed): { parts: LinePart[]; effect: LineEffect } => ({
+  const only = (help: string, effect = reads, text = typed): { parts: ExplainedPart[]; effect: LineEffect } => ({
     parts: [shellPart(node.pos, node.end, text, help)],
     effect,
   })

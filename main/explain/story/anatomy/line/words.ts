@@ -3,7 +3,7 @@ import { forEachChild, type Assignment, type SyntaxNode, type Word } from 'unbas
 import { parseJoined } from '../../../../programs/shell/syntax/joined-substitutions.ts'
 
 /** What the names on a line mean to its shell. */
-export interface Names {
+export interface ShellNames {
   alias(name: string): string | undefined
   /** Undefined if it is not set, and null if its value is known only when the line runs. */
   variable(name: string): string | null | undefined
@@ -27,7 +27,7 @@ export interface LineWord {
 
 const variableIn = (text: string): string | undefined => /^\$\{?([A-Za-z_]\w*)\}?$/.exec(text)?.[1]
 
-function noteOf(node: SyntaxNode, names: Names): string | undefined {
+function noteOf(node: SyntaxNode, names: ShellNames): string | undefined {
   switch (node.type) {
     case 'SimpleExpansion':
     case 'ParameterExpansion': {
@@ -51,7 +51,7 @@ function noteOf(node: SyntaxNode, names: Names): string | undefined {
   }
 }
 
-export function lineWord(word: Word | Assignment, names: Names): LineWord {
+export function lineWord(word: Word | Assignment, names: ShellNames): LineWord {
   const notes = new Set<string>()
   const visit = (node: SyntaxNode): void => {
     const note = noteOf(node, names)
@@ -76,7 +76,7 @@ const from = ({ start, end }: LineWord, origin: string, value: string): LineWord
 })
 
 /** Reads an argument. A variable that holds flags, such as `$do`, becomes those flags. Other values are never shown. */
-export function argumentWords(word: Word | Assignment, names: Names): LineWord[] {
+export function argumentWords(word: Word | Assignment, names: ShellNames): LineWord[] {
   const typed = lineWord(word, names)
   const name = variableIn(word.text)
   const value = name === undefined ? undefined : names.variable(name)
@@ -85,7 +85,7 @@ export function argumentWords(word: Word | Assignment, names: Names): LineWord[]
 }
 
 /** The words of an alias, or undefined if it is more than one plain command. */
-export function aliasWords(alias: LineWord, text: string, names: Names): LineWord[] | undefined {
+export function aliasWords(alias: LineWord, text: string, names: ShellNames): LineWord[] | undefined {
   const { commands, errors } = parseJoined(text)
   const [statement, other] = commands
   const command = statement?.command
