@@ -1,7 +1,7 @@
 import { EventQueue, ScheduledEvent } from './event-queue.ts'
 
 /** A delay up to this is latency, and is skipped. A longer one is a timer, and waits for the clock. */
-const latencyMaxMs = 40
+export const latencyMaxMs = 40
 /** The budget of skipped time and events for one input. Beyond it, an endless loop has to wait for the clock. */
 const skippedMaxMs = 3_000
 const eventsMax = 50_000

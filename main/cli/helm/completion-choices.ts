@@ -15,6 +15,7 @@ import { fileValues, fixedValues } from '../common/completion/flag-values.ts'
 import { parseCommandFlags } from '../common/flags.ts'
 import { findCommand, nameOf, type FoundCommand } from './command-tree.ts'
 import { argumentCompleter, charts, files, flagCompleter, none, remoteCharts, type HelmFor } from './complete.ts'
+import { valueKeyChoices } from './completion-values.ts'
 import { globalFlags } from './global-flags.ts'
 import type { Helm } from './helm.ts'
 import { builtInUrl } from './repository/built-in.ts'
@@ -51,6 +52,7 @@ export async function choicesAt(argv: readonly string[], helmFor: HelmFor): Prom
 async function valueChoices(found: FoundCommand, flag: Flag, helm: Helm, part: string): Promise<Choices> {
   const fixed = fixedValues(flag)
   if (fixed.length > 0) return { candidates: fixed }
+  if (/^set(?:-string|-json|-literal)?$/.test(flag.name)) return valueKeyChoices(helm, part)
   if (flag.name === 'repo') return { candidates: repositories(helm).map(({ name, url }) => candidate(url, name)) }
   return fileValues(flag) ?? { candidates: fromCobra(await flagCompleter(found, flag.name)(helm, part)) }
 }

@@ -5,7 +5,7 @@ import type { ProcessContext, Program } from '../../node/runtime/processes/progr
 import { readOptions } from '../../programs/lib/options.ts'
 import { captureOutput } from '../../programs/shell/execution/capture.ts'
 import { adviceFor } from '../host/missing-tools.ts'
-import { manualIndex } from './manual-index.ts'
+import { manualIndex } from '../../programs/lib/manual-index.ts'
 import { manOptions } from './options.ts'
 
 const help = `Usage: man [SECTION] COMMAND...

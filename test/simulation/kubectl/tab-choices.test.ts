@@ -93,6 +93,7 @@ test.each([
   ['kubectl rollout undo ', 'deployments statefulsets daemonsets'],
   ['kubectl set image deploy/shop ', 'nginx='],
   ['kubectl set image deploy shop nginx=', 'nginx=nginx:1.27'],
+  ['kubectl rollout undo deploy/shop --to-revision=', '--to-revision=1'],
   ['kubectl get pods -l ti', 'tier='],
   ['kubectl get pods -l app=shop,tier!=', 'app=shop,tier!=front'],
   ['kubectl get pods -L app,ti', 'app,tier'],
@@ -115,6 +116,7 @@ test.each([
   ['helm install a ', 'orrery/'],
   ['helm install a orrery/ng', 'orrery/nginx'],
   ['helm install a orrery/nginx --', '--set= --values='],
+  ['helm install a orrery/nginx --set a=b,service.t', 'a=b,service.type='],
   ['helm -n site upgrade ', 'site'],
   ['helm -n site rollback site ', '1'],
   ['helm repo remove ', 'orrery'],
@@ -127,6 +129,8 @@ test.each([
 test.each([
   ['kubectl get pod web', 'Running, 1/1 ready'],
   ['kubectl get deploy shop', '1/1 ready'],
+  ['kubectl rollout history deploy shop --revision ', 'nginx:1.27'],
+  ['helm install a orrery/nginx --set replicaC', 'The default is 1'],
   ['kubectl logs web -c w', 'Runs nginx:1.27'],
   ['kubectl explain widget.col', 'Its paint'],
 ])('%s⇥ says %s', async (line, description) => expect((await listed(line))[0]?.description).toBe(description))
@@ -148,12 +152,12 @@ test('explain takes a path as Tab leaves it, with a dot at its end', async () =>
   expect((await run('kubectl explain pod.spec.')).out).toContain('FIELD: spec <PodSpec>')
 })
 
-/** Types into a window's terminal, and returns the line that Enter then puts into the history. */
-async function lineAfter(keys: string): Promise<string> {
-  const terminal = new TestTerminal(lab, { machine: 'controlplane', takesMarks: true })
+/** Types into a window's terminal, and returns the words of the line that results. */
+async function lineAfter(keys: string, how: 'type' | 'typePaused' = 'type', machine = 'controlplane'): Promise<string> {
+  const terminal = new TestTerminal(lab, { machine, takesMarks: true })
   await terminal.type('cd tab\r')
-  await terminal.type(keys)
-  const shown = await terminal.type("\x01printf '<%s>' \x05\r")
+  for (const part of keys.split(/(?=\r)|(?<=\t)/)) await terminal[how](part)
+  const shown = await terminal[how]("\x01printf '<%s>' \x05\r")
   terminal.close()
   return [...shown.matchAll(/<([^%>]*)>/g)].map(([, word]) => word).join(' ')
 }
@@ -166,6 +170,14 @@ test.each([
   ['kubens kube-s\t', 'kubens kube-system'],
   ["k get po -o jsonpath='{range .items[*]}{.status.pha\t'", 'k get po -o jsonpath={range .items[*]}{.status.phase}'],
 ])('in a terminal, %j gives %s', async (keys, line) => expect(await lineAfter(keys)).toBe(line))
+
+test('a command is found by what it does', async () => {
+  expect(await lineAfter('permissions\t\t\r')).toBe('chmod')
+})
+
+test('names are offered while the clock is paused', async () => {
+  expect(await lineAfter('kubectl get pods we\t', 'typePaused')).toBe('kubectl get pods web')
+})
 
 test("Tab's requests are not traced as the user's", async () => {
   const traced: string[] = []
@@ -181,9 +193,13 @@ test("Tab's requests are not traced as the user's", async () => {
   expect(traced).not.toEqual([])
 })
 
-test('without an API server, the prompt answers again and flags are still offered', async () => {
-  await run('iptables -A OUTPUT -p tcp --dport 6443 -j DROP; mv /etc/kubernetes/manifests/kube-apiserver.yaml /root')
-  await lab.cluster.kernel.runFor(60_000)
-  expect(await lineAfter('kubectl get pods we\t')).toBe('kubectl get pods we')
-  expect(await lineAfter('kubectl get pods --show-l\t')).toBe('kubectl get pods --show-labels')
+test('when the API server does not answer, the prompt answers again and flags are still offered', async () => {
+  await run('ssh worker-1 mkdir -p .kube tab; scp .kube/config worker-1:.kube/config')
+  expect(await lineAfter('kubectl get pods we\t', 'type', 'worker-1')).toBe('kubectl get pods web')
+  lab.cluster.network.partition('controlplane', 'worker-1')
+  expect((await runOnMachine(lab, 'timeout 5 kubectl get pods')).code).toBe(124)
+  for (const how of ['type', 'typePaused'] as const) {
+    expect(await lineAfter('kubectl get pods we\t', how, 'worker-1')).toBe('kubectl get pods we')
+    expect(await lineAfter('kubectl get pods --show-l\t', how, 'worker-1')).toBe('kubectl get pods --show-labels')
+  }
 })

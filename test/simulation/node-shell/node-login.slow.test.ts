@@ -111,7 +111,8 @@ describe('Tab', () => {
   beforeAll(async () => void (await enter('alias kg="kubectl get"')))
 
   test.each([
-    ['kubect', 'l '],
+    ['kubec', 't'],
+    ['kubea', 'dm '],
     ['histo', 'ry '],
     ['sudo systemc', 'tl '],
     ['cat /etc/kubernetes/man', 'ifests/'],

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { manualIndex } from '../../../main/node-commands/system/manual-index.ts'
+import { manualIndex } from '../../../main/programs/lib/manual-index.ts'
 import { adminShell } from '../support/admin-shell.ts'
 import { bootedLab, type SimulatedLab } from '../support/simulated-lab.ts'
 import { TestTerminal } from '../support/test-terminal.ts'

@@ -31,8 +31,8 @@ export class TestTerminal {
     })
   }
 
-  #enter(input: ConsoleInput): void {
-    this.#lab.cluster.kernel.input(consoleLabel, input, () =>
+  #enter(input: ConsoleInput, how: 'input' | 'instantInput' = 'input'): void {
+    this.#lab.cluster.kernel[how](consoleLabel, input, () =>
       this.#sessions.apply(input, {
         onOutput: (stream, bytes) => {
           if (stream === 'stdout') this.text += new TextDecoder().decode(bytes)
@@ -49,6 +49,17 @@ export class TestTerminal {
     const before = this.text.length
     this.#enter({ type: 'input', id: this.#id, bytes: btoa(text) })
     await this.#lab.cluster.kernel.runFor(ms)
+    return this.text.slice(before)
+  }
+
+  /** Types as into a paused lab, whose clock does not move. */
+  async typePaused(text: string): Promise<string> {
+    const before = this.text.length
+    this.#enter({ type: 'input', id: this.#id, bytes: btoa(text) }, 'instantInput')
+    // The lab's own pacer runs such an input.
+    const { kernel } = this.#lab.cluster
+    do await new Promise((resolve) => setTimeout(resolve, 5))
+    while (kernel.hasInstantEvents || kernel.isRunning)
     return this.text.slice(before)
   }
 

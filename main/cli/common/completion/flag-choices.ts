@@ -9,15 +9,17 @@ import { isOpen, valueFlag } from './protocol.ts'
 const words = (text: string): string[] => text.split(/\s+/)
 
 /** Flags that say what a command is to do. They come before the others of its usage line. */
-const leading = words(`replicas port target-port type from-literal container follow previous tail stdin tty restart rm
+const leading =
+  words(`replicas port target-port from-literal from-file type container follow previous tail stdin tty restart rm
   env labels to-revision for ignore-daemonsets delete-emptydir-data patch current requests limits set values install
   version create-namespace`)
 /** Flags that many commands share, and that are used daily. */
 const everyday = words(`dry-run output namespace all-namespaces selector watch show-labels sort-by field-selector all
   force overwrite`)
 /** Flags that many commands share, and that are seldom used. */
-const seldom = words(`filename kustomize help validate save-config template field-manager show-managed-fields chunk-size
-  resource-version allow-missing-template-keys`)
+const seldom =
+  words(`filename kustomize recursive help validate save-config template field-manager show-managed-fields chunk-size
+  allow-missing-template-keys`)
 const commonGlobals = words('context kube-context as kubeconfig v')
 
 /** What people call a flag when they do not remember its name, beyond the words of its help. */
@@ -72,9 +74,9 @@ function rankOf(flag: Flag, { use, globals, needed = [] }: FlagPlace): [group: n
   if (leading.includes(name)) return [1, leading.indexOf(name)]
   if (everyday.includes(name)) return [3, everyday.indexOf(name)]
   if (globals.includes(flag)) return commonGlobals.includes(name) ? [6, commonGlobals.indexOf(name)] : [7, 0]
-  if (seldom.includes(name)) return [5, seldom.indexOf(name)]
   const inUsage = use.search(new RegExp(`--${name}(?![\\w-])`))
-  return inUsage < 0 ? [4, 0] : [2, inUsage]
+  if (inUsage >= 0) return [2, inUsage]
+  return seldom.includes(name) ? [5, seldom.indexOf(name)] : [4, 0]
 }
 
 function flagCandidate(flag: Flag, place: FlagPlace): Candidate {

@@ -130,8 +130,7 @@ async function targetOf(context: CommandContext): Promise<KubeObject | undefined
 
 /** The spec of a pod, of a workload's template, or of a Service's first pod. */
 export async function podSpecOf(context: CommandContext, target: KubeObject | undefined): Promise<PodSpec | undefined> {
-  const { spec } = (target ?? {}) as { spec?: PodSpec & ServiceSpec & { template?: Pod; jobTemplate?: KubeObject } }
-  if (spec?.jobTemplate) return podSpecOf(context, spec.jobTemplate)
+  const { spec } = (target ?? {}) as { spec?: PodSpec & ServiceSpec & { template?: Pod } }
   if (!spec?.ports) return spec?.template?.spec ?? spec
   const wanted = Object.entries(spec.selector ?? {})
   const pods = wanted.length > 0 ? await objectsOf<Pod>(context, 'pods') : []

@@ -1,7 +1,7 @@
 /** Fetches and reads the server's OpenAPI v3 schemas. */
 import { CliError } from '../../common/cli-error.ts'
 import type { CommandContext } from '../command.ts'
-import { requestJson } from './requests.ts'
+import { requestJson, requestText } from './requests.ts'
 
 export interface Schema {
   readonly description?: string
@@ -24,6 +24,9 @@ interface OpenApi {
   readonly components?: { readonly schemas?: Readonly<Record<string, Schema>> }
 }
 
+/** Each Tab in a field path fetches the same megabyte, and parsing it would take most of the Tab's time. */
+let last: { readonly text: string; readonly schemas: Schemas } | undefined
+
 export async function fetchSchemas(context: CommandContext, group: string, version: string): Promise<Schemas> {
   const index = await requestJson<{ paths?: Readonly<Record<string, { serverRelativeURL: string }>> }>(
     context,
@@ -33,7 +36,9 @@ export async function fetchSchemas(context: CommandContext, group: string, versi
   const key = group === '' ? `api/${version}` : `apis/${group}/${version}`
   const url = index.paths?.[key]?.serverRelativeURL
   if (!url) throw new CliError(`couldn't find resource for "${key}"`)
-  return new Schemas(await requestJson<OpenApi>(context, 'GET', url))
+  const text = await requestText(context, 'GET', url)
+  if (last?.text !== text) last = { text, schemas: new Schemas(JSON.parse(text) as OpenApi) }
+  return last.schemas
 }
 
 /** The schemas of one API version. */

@@ -1,8 +1,11 @@
 import { choicesCommand, commonestFirst, candidate, type Choices } from '../../../api/machinery/flags/candidate.ts'
+import { latencyMaxMs } from '../../../kernel/instant-queue.ts'
 import { FileError } from '../../../node/file-error.ts'
 import { baseName } from '../../../node/runtime/files/path.ts'
 import { nullFile } from '../../../node/runtime/processes/open-file.ts'
 import { ExecError } from '../../../node/runtime/processes/program.ts'
+import { manualIndex } from '../../lib/manual-index.ts'
+import { builtinIndex } from '../builtins/builtin-index.ts'
 import { builtinInterfaces } from '../builtins/builtin-interfaces.ts'
 import { captureOutput } from '../execution/capture.ts'
 import { imageCandidates } from './completion-images.ts'
@@ -25,11 +28,6 @@ const wrappers = new Map<string, readonly string[]>([
 const commonCommands = 'kubectl k helm help ls cat cd vim nano ssh curl grep watch clear'.split(' ')
 /** The programs that answer `choicesCommand`. */
 const rankingPrograms = ['kubectl', 'helm']
-/** Commands whose argument is a value of one of kubectl's flags. */
-const switchers = new Map([
-  ['kubens', '--namespace'],
-  ['kubectx', '--context'],
-])
 /** The bits of cobra's completion directive. */
 const directives = { error: 1, noSpace: 2, noFiles: 4, extensions: 8 }
 /** Kept short, because the prompt blocks while kubectl completion waits for the API server. */
@@ -82,8 +80,6 @@ async function candidates(
   const name = baseName(command)
   const program = state.completers.get(name)
   if (program) return ask(shell, program, args, word)
-  const flag = switchers.get(name)
-  if (flag) return ask(shell, 'kubectl', [flag], word)
   if (name === 'cd') return paths(shell, word).filter(({ partial }) => partial)
   if (name === 'ssh') return hosts(shell, word).map((text) => candidate(text))
   const remotes = name === 'scp' ? hosts(shell, word).map((host) => ({ ...candidate(`${host}:`), partial: true })) : []
@@ -117,7 +113,15 @@ function commands({ context, state }: Interpreter): Candidate[] {
     ...state.aliases.keys(),
     ...state.functions.keys(),
   ].sort()
-  return commonestFirst(names, commonCommands, (name) => name).map((name) => candidate(name))
+  return commonestFirst(names, commonCommands, (name) => name).map((name) => candidate(name, summaryOf(state, name)))
+}
+
+function summaryOf({ aliases, functions }: Interpreter['state'], name: string): string | undefined {
+  if (aliases.has(name)) return `Alias for ${aliases.get(name)}`
+  if (functions.has(name)) return 'A function of this shell'
+  const { summary } = builtinIndex.get(name) ?? manualIndex.get(name) ?? {}
+  // The name in "containerd's own client" keeps its spelling.
+  return summary?.replace(/^\w(?=\w*(?: |,|$))/, (letter) => letter.toUpperCase())
 }
 
 function paths({ context, state }: Interpreter, word: string): Candidate[] {
@@ -192,11 +196,17 @@ async function cobraCandidates(
 
 async function outputOf({ context, state }: Interpreter, argv: readonly string[]): Promise<string> {
   const output = captureOutput()
+  let step: { cancel(): void } | undefined
   try {
     const child = context.spawn(argv, { env: state.environment(), files: [nullFile, output.file, nullFile] })
-    const timeout = context.clock.after(kubectlTimeoutMs, () => child.kill('KILL'))
+    // A paused lab skips short delays but never ends a long one, so the time limit is counted in short steps.
+    const countDown = (leftMs: number): void => {
+      if (leftMs <= 0) child.kill('KILL')
+      else step = context.clock.after(latencyMaxMs, () => countDown(leftMs - latencyMaxMs))
+    }
+    countDown(kubectlTimeoutMs)
     await child.wait()
-    timeout.cancel()
+    step?.cancel()
   } catch (error) {
     if (!(error instanceof ExecError)) throw error
   }

@@ -8,7 +8,8 @@ import { fetchSchemas, type Schema, type Schemas } from '../../resources/open-ap
 import { orNone, typeChoices } from './objects.ts'
 import { sampleOf, subjectOf } from './subject.ts'
 
-const commonFields = `metadata spec status data name namespace labels annotations creationTimestamp replicas selector
+const commonFields =
+  `metadata spec status data name namespace labels annotations creationTimestamp lastTimestamp replicas selector
   template containers image phase podIP nodeName type ports containerStatuses restartCount ready conditions command args
   env resources volumes volumeMounts`.split(/\s+/)
 
@@ -34,7 +35,10 @@ function schemaAt({ schemas, root }: Type, steps: readonly string[]): Schema | u
 
 /** Most descriptions begin by repeating the field's name. */
 function meaningOf(name: string, { description = '' }: Schema): string {
-  const [, first = '', rest = ''] = /^(\S+) (?:is |are |represents |specifies )(.*)/s.exec(description) ?? []
+  const [, first = '', rest = ''] =
+    /^(\S+) (?:is |are |represents |specifies |(?=(?:indicates|defines|describes|holds|contains|controls) ))(.*)/s.exec(
+      description,
+    ) ?? []
   const text = first.toLowerCase() === name.toLowerCase() ? rest : description
   return shortLine(text.replace(/^(?:Optional|Required)[:.] /, ''))
 }

@@ -1,10 +1,13 @@
 /** Finds the objects that a command line is about, and offers their parts. */
-import type { Container, Node } from '../../../../api/generated/types.ts'
+import type { Container, Node, PodSpec } from '../../../../api/generated/types.ts'
 import { candidate, type Candidate, type Choices } from '../../../../api/machinery/flags/candidate.ts'
 import type { KubeObject } from '../../../../api/machinery/object.ts'
 import type { CommandContext } from '../../command.ts'
+import { storedRevisions } from '../../commands/rollout/controller-revisions.ts'
+import { revisionsOf, type Revision } from '../../commands/rollout/history.ts'
 import { objectPath } from '../../resources/objects.ts'
 import { requestJson } from '../../resources/requests.ts'
+import type { Info } from '../../resources/visit.ts'
 import { podSpecOf } from '../candidates.ts'
 import { orNone } from './objects.ts'
 
@@ -49,7 +52,8 @@ export async function namedObject<T = KubeObject>(context: CommandContext): Prom
 }
 
 export async function containersOf(context: CommandContext): Promise<(Container & { readonly role: string })[]> {
-  const spec = await podSpecOf(context, await namedObject(context))
+  const object = await namedObject<KubeObject & { spec?: { jobTemplate?: KubeObject } }>(context)
+  const spec = await podSpecOf(context, object?.spec?.jobTemplate ?? object)
   return [
     ...(spec?.containers ?? []).map((container) => ({ ...container, role: 'Runs' })),
     ...(spec?.initContainers ?? []).map((container) => ({ ...container, role: 'Init container, runs' })),
@@ -67,6 +71,20 @@ export async function imageChoices(context: CommandContext): Promise<Choices> {
   const pods = await sampleOf<{ spec?: { containers?: Container[] } }>(context, { type: 'pods', name: undefined })
   const inUse = [...own, ...pods.flatMap(({ spec }) => spec?.containers ?? [])].flatMap(({ image }) => image ?? [])
   return { candidates: [...new Set(inUse)].map((image) => candidate(image, 'In use here')), imagesAfter: '' }
+}
+
+/** A workload's revisions, the newest first, each with its images. */
+export async function revisionChoices(context: CommandContext): Promise<Choices> {
+  const object = await namedObject<Info['object']>(context)
+  if (!object) return { candidates: [] }
+  const resource = await context.factory.mapper().byName(subjectOf(context).type)
+  const info = { resource, object, name: object.metadata.name, namespace: context.factory.namespace(), source: '' }
+  const revisions: Revision[] = await (resource.kind === 'Deployment' ? revisionsOf : storedRevisions)(context, info)
+  const imagesOf = ({ template }: Revision): string =>
+    ((template.spec as PodSpec | undefined)?.containers ?? []).map(({ image }) => image).join(', ')
+  return {
+    candidates: revisions.toReversed().map((revision) => candidate(String(revision.number), imagesOf(revision))),
+  }
 }
 
 export async function taintRemovals(context: CommandContext): Promise<Candidate[]> {

@@ -9,7 +9,7 @@ import type { CommandContext } from '../../command.ts'
 import { columnChoices, fieldSelectorChoices, jsonPathChoices, sortChoices } from './fields.ts'
 import { labelChoices, nameChoices, orNone, typedNameChoices } from './objects.ts'
 import { configuredChoices, containerImages, types, verbs, type Chooser } from './operands.ts'
-import { containerChoices, containersOf, imageChoices, sampleOf, subjectOf } from './subject.ts'
+import { containerChoices, containersOf, imageChoices, revisionChoices, sampleOf, subjectOf } from './subject.ts'
 
 const names =
   (type: string): Chooser =>
@@ -79,6 +79,7 @@ const choosers: Readonly<Record<string, Chooser>> = {
   'pod-selector': podLabels,
   requests: amounts,
   resource: (context, part) => (part.includes('/') ? Promise.resolve(noChoices) : types(context, part)),
+  revision: revisionChoices,
   role: names('roles'),
   selector: (context, part) => labelChoices(context, subjectOf(context).type, part),
   serviceaccount: async (context, part) =>
@@ -90,6 +91,7 @@ const choosers: Readonly<Record<string, Chooser>> = {
     return { candidates: found.map((name) => candidate(name)) }
   },
   target: containers,
+  'to-revision': revisionChoices,
   verb: listOf(verbs),
   verbs: listOf(verbs),
   'create job --from': (context, part) => typedNameChoices(context, part, ['cronjobs']),
@@ -123,7 +125,7 @@ export async function valueChoices(path: string, flag: Flag, context: CommandCon
     if (/^[\w-]+file=/.test(part)) return anyFile
     if (part.startsWith('custom-columns=')) return columnChoices(context, part)
     const isList =
-      subjectOf(context).name === undefined || context.args.length > (context.args[0]!.includes('/') ? 1 : 2)
+      subjectOf(context).name === undefined || context.args.length > (context.args[0]?.includes('/') ? 1 : 2)
     return part.startsWith('jsonpath') ? jsonPathChoices(context, part, isList) : noChoices
   }
   return fileValues(flag) ?? { candidates: fixedValues(flag) }

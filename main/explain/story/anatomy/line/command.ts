@@ -4,7 +4,7 @@ import { maskedArguments } from '../../../../../preload/contract/secret-values.t
 import { read, useOf, type CommandNode } from '../../../../api/machinery/flags/reading.ts'
 import type { TextMask } from '../../../../api/machinery/masking/text-mask.ts'
 import { adviceFor } from '../../../../node-commands/host/missing-tools.ts'
-import { manualIndex } from '../../../../node-commands/system/manual-index.ts'
+import { manualIndex } from '../../../../programs/lib/manual-index.ts'
 import { baseName } from '../../../../node/runtime/files/path.ts'
 import { builtinIndex } from '../../../../programs/shell/builtins/builtin-index.ts'
 import { code } from '../../../../text/marked-text.ts'
