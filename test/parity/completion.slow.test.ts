@@ -3,6 +3,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { choicesCommand, type Candidate, type Choices } from '../../main/api/machinery/flags/candidate.ts'
 import { defaultRelease } from '../../main/api/machinery/releases.ts'
 import { runHelm, type HelmHost } from '../../main/cli/helm/run.ts'
 import { nodeConnector } from '../../main/cli/kubectl/main.ts'
@@ -205,5 +206,43 @@ test.each(['upgrade ', 'certs renew ', 'token create --', 'upgrade apply --dry-r
     const real = execFileSync('kubeadm', ['__completeNoDesc', ...words], { encoding: 'utf8', stdio: 'pipe' })
     const ours = candidatesOf({ tree: commandTree(defaultRelease) }, words)
     expect([...(ours ?? []), ours ? ':4' : ':0']).toEqual(offered(real, words.at(-1) ?? ''))
+  },
+)
+
+// The real tools' help pages are the record of their flags, since their completion hides all behind a required one.
+test.each([
+  ['kubectl', using(runReal), using(runOurs), 4_000],
+  ['helm', runRealHelm, runOurHelm, 1_200],
+])(
+  "every command and flag in Tab's list for %s is described, and the real tool has it",
+  { timeout: 300_000 },
+  async (tool, real, ours, flagsMin) => {
+    const offered = async (...words: string[]): Promise<readonly Candidate[]> =>
+      (JSON.parse(await ours([choicesCommand, ...words])) as Choices).candidates
+    const globalPage = `-h --help ${tool === 'kubectl' ? await real(['options']) : ''}`
+    const paths: string[][] = [[]]
+    let flagCount = 0
+    for (const path of paths) {
+      const command = [tool, ...path].join(' ')
+      const [flags, subcommands] = [await offered(...path, '-'), await offered('help', ...path, '')]
+      for (const { label, description = '' } of [...flags, ...subcommands])
+        expect.soft(description, `${command} ${label}`).toMatch(/^.{4,90}$/)
+      paths.push(...subcommands.filter(({ text }) => text !== 'help').map(({ text }) => [...path, text]))
+      flagCount += flags.length
+
+      const page = await real([...path, '--help'])
+      // For a subcommand that it lacks, the tool prints the usage of the parent.
+      if (path.at(-1) !== 'options') expect.soft(page, command).toMatch(new RegExp(`Usage:\\s+${command}\\b`))
+      const known = new Set(`${page} ${globalPage}`.split(/[^\w-]+/))
+      const spellings = flags.flatMap(({ label }) => label.replace(/=$/, '').split(', '))
+      expect
+        .soft(
+          spellings.filter((word) => !known.has(word)),
+          command,
+        )
+        .toEqual([])
+    }
+    console.log(`${tool}: ${paths.length} commands, ${flagCount} flags`)
+    expect(flagCount).toBeGreaterThan(flagsMin)
   },
 )

@@ -153,8 +153,8 @@ test('explain takes a path as Tab leaves it, with a dot at its end', async () =>
 })
 
 /** Types into a window's terminal, and returns the words of the line that results. */
-async function lineAfter(keys: string, how: 'type' | 'typePaused' = 'type', machine = 'controlplane'): Promise<string> {
-  const terminal = new TestTerminal(lab, { machine, takesMarks: true })
+async function lineAfter(keys: string, how: 'type' | 'typePaused' = 'type'): Promise<string> {
+  const terminal = new TestTerminal(lab, { machine: 'controlplane', takesMarks: true })
   await terminal.type('cd tab\r')
   for (const part of keys.split(/(?=\r)|(?<=\t)/)) await terminal[how](part)
   const shown = await terminal[how]("\x01printf '<%s>' \x05\r")
@@ -194,12 +194,12 @@ test("Tab's requests are not traced as the user's", async () => {
 })
 
 test('when the API server does not answer, the prompt answers again and flags are still offered', async () => {
-  await run('ssh worker-1 mkdir -p .kube tab; scp .kube/config worker-1:.kube/config')
-  expect(await lineAfter('kubectl get pods we\t', 'type', 'worker-1')).toBe('kubectl get pods web')
+  const { out: address } = await run('kubectl get node worker-1 -o jsonpath={.status.addresses[0].address}')
+  await run(`kubectl config set-cluster kubernetes --server=https://${address}:6443`)
   lab.cluster.network.partition('controlplane', 'worker-1')
-  expect((await runOnMachine(lab, 'timeout 5 kubectl get pods')).code).toBe(124)
+  expect((await run('timeout 5 kubectl get pods')).code).toBe(124)
   for (const how of ['type', 'typePaused'] as const) {
-    expect(await lineAfter('kubectl get pods we\t', how, 'worker-1')).toBe('kubectl get pods we')
-    expect(await lineAfter('kubectl get pods --show-l\t', how, 'worker-1')).toBe('kubectl get pods --show-labels')
+    expect(await lineAfter('kubectl get pods we\t', how)).toBe('kubectl get pods we')
+    expect(await lineAfter('kubectl get pods --show-l\t', how)).toBe('kubectl get pods --show-labels')
   }
 })
