@@ -19,7 +19,7 @@ export function outputSize(buffer: Rows, screen: Extent, commandRow: number | un
     const line = buffer.getLine(row)
     text = (line?.translateToString(text === '', 0, screen.columns) ?? '') + text
     if (line?.isWrapped) continue
-    if (row !== commandRow && columnGap.test(text)) columns = Math.max(columns, text.trimEnd().length)
+    if (columnGap.test(text)) columns = Math.max(columns, text.trimEnd().length)
     text = ''
   }
   return { rows: cursorRow - firstRow + 1, columns }
