@@ -68,6 +68,7 @@ test("a command's own flags come first, each as one described entry", async () =
 test.each([
   ['kubectl ', 'get describe logs'],
   ['kubectl create ', 'deployment namespace'],
+  ['kubectl create deployment web --image=nginx --', '--replicas= --port='],
   ['kubectl apply ', '--filename='],
   ['kubectl get ', 'pods deployments services'],
   ['kubectl get sv', 'services'],

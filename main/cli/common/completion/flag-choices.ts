@@ -67,10 +67,10 @@ export function flagChoices(place: FlagPlace): Candidate[] {
     .map(({ flag }) => flagCandidate(flag, place))
 }
 
-function rankOf(flag: Flag, { use, globals, needed = [] }: FlagPlace): [group: number, position: number] {
+function rankOf(flag: Flag, { use, globals, values, needed = [] }: FlagPlace): [group: number, position: number] {
   const { name } = flag
   if (!isSimulated(flag.help)) return [9, 0]
-  if (flag.required || needed.includes(name)) return [0, 0]
+  if (flag.required || needed.includes(name)) return values.changed(name) ? [4, -1] : [0, 0]
   if (leading.includes(name)) return [1, leading.indexOf(name)]
   if (everyday.includes(name)) return [3, everyday.indexOf(name)]
   if (globals.includes(flag)) return commonGlobals.includes(name) ? [6, commonGlobals.indexOf(name)] : [7, 0]
@@ -97,14 +97,14 @@ function flagCandidate(flag: Flag, place: FlagPlace): Candidate {
 
 const long = (name: string): string => `--${name}`
 
-function descriptionOf(flag: Flag, { globals, namespace }: FlagPlace): string {
+function descriptionOf(flag: Flag, { globals, values, namespace }: FlagPlace): string {
   const { name, help, type, required } = flag
   if (name === 'namespace' && namespace && globals.includes(flag)) return `Use a namespace other than ${namespace}`
   if (name === 'dry-run') return 'Only show what would happen'
   if (name === 'output' && help.length > 50 && help.includes('yaml')) return 'How to print the result, such as yaml'
   const line = shortLine(help.replace(' (required)', ''))
   const clause = line.replace(/;.*/, '')
-  if (required) return `${clause}. Required.`
+  if (required && !values.changed(name)) return `${clause}. Required.`
   const hasAmount = (type === 'int' || type === 'duration') && /^[1-9]/.test(flag.default ?? '')
   return hasAmount && clause.length < 55 ? `${clause}. The default is ${flag.default}.` : line
 }
