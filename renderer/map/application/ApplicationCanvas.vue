@@ -7,6 +7,7 @@ import EmptyState from '../../shared/design/EmptyState.vue'
 import { onResize } from '../../shared/design/on-resize.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePanel } from '../../shared/stores/panel.ts'
+import { isPictureSqueezed } from '../../shared/stores/picture-room.ts'
 import type { Rect } from '../canvas/geometry.ts'
 import { ensureTabStop, moveFocus, setTabStop } from '../canvas/spatial-focus.ts'
 import ApplicationGround from './ApplicationGround.vue'
@@ -15,7 +16,7 @@ import { draws } from './card-of.ts'
 import { drawnLines } from './drawn-lines.ts'
 import { hubsOf } from './hubs.ts'
 import { extentOf, scrolledTo } from './line-extent.ts'
-import { linesMax } from './layout/shape.ts'
+import { legendOf, linesMax } from './layout/shape.ts'
 import { around, shapeOf } from './shape-of.ts'
 import { useLayout } from './use-layout.ts'
 
@@ -84,6 +85,7 @@ const { layout, error, isArranging, rearrange, touch } = useLayout(() => {
         focus: hasMoreLines.value ? focus.value : undefined,
         chosen: hasMoreLines.value ? props.chosenCall : undefined,
         holdsStill: holdsStill.value,
+        isSqueezed: isPictureSqueezed.value,
       }
 })
 const lines = computed(() => (layout.value ? drawnLines(layout.value, props.application, cards.value) : []))
@@ -99,6 +101,11 @@ const scale = computed(() =>
     chosenExtent.value ? Math.max(0.5, (view.width - scrollbar) / chosenExtent.value.width) : Infinity,
   ),
 )
+/** The legend stands under the outside, and a squeezed picture may have no room for it there. */
+const hasLegendRoom = computed(() => {
+  const { y = 0, height = 0 } = layout.value?.outside ?? {}
+  return !isPictureSqueezed.value || (y + height) * scale.value + legendOf(shape.value).height <= view.height + 1
+})
 const visible = computed((): Rect => {
   const by = scale.value
   return { x: view.x / by, y: view.y / by, width: view.width / by, height: view.height / by }
@@ -188,7 +195,7 @@ defineExpose({ layout, lines, leftOut, outOfView, rearrange, reveal, touch })
       />
     </div>
     <ApplicationLegend
-      v-if="layout && view.x === 0 && scale >= 1"
+      v-if="layout && view.x === 0 && scale >= 1 && hasLegendRoom"
       :system="application.system"
       :calls="application.calls"
       :hubs="drawnHubs"

@@ -12,6 +12,8 @@ export interface LayoutInput extends Pick<LayoutRequest, 'shape' | 'room' | 'fol
   readonly scope: string
   /** A panel that the user has opened from the picture takes room, and must move no card. */
   readonly holdsStill: boolean
+  /** The terminal has taken room for a while. */
+  readonly isSqueezed: boolean
 }
 
 export interface LiveLayout {
@@ -35,16 +37,20 @@ export function useLayout(input: () => LayoutInput | undefined): LiveLayout {
   const isSettled = ref(false)
   let action: 'arrange' | 'touch' | undefined
 
-  async function layOut({ scope, holdsStill, ...request }: LayoutInput): Promise<void> {
-    if (action === 'arrange') arrangements.forget(scope)
-    const found = arrangements.find(scope, holdsStill ? undefined : request.room)
+  async function layOut({ scope, holdsStill, isSqueezed, ...request }: LayoutInput): Promise<void> {
+    // Each output leaves another room. Those arrangements stand apart, so that they never push out the usual one.
+    const passingScope = `${scope} squeezed`
+    if (action === 'arrange') for (const each of [scope, passingScope]) arrangements.forget(each)
+    const usual = arrangements.find(scope, holdsStill ? undefined : request.room)
+    const isPassing = isSqueezed && !usual
+    const found = isPassing ? arrangements.find(passingScope, request.room) : usual
     const previous = found && action === 'touch' ? { ...found, isTouched: true } : found
     action = undefined
     // What was applied while the picture was closed is arranged before it is first drawn.
     const hasNews = !layout.value && lastingCards(request.shape).some((id) => !previous?.basis.cards.includes(id))
     const isFinal = (isSettled.value || hasNews) && whyUnavailable('picture.keepLook') !== 'past'
     const next = await thread.layOut({ ...request, previous, isSettled: isFinal })
-    arrangements.put(scope, next.arrangement)
+    arrangements.put(isPassing ? passingScope : scope, next.arrangement)
     if (scope === input()?.scope) layout.value = next
     // Drawing gives out the colours, which are saved too.
     if (isFinal && scope !== 'review') void nextTick(arrangements.save)

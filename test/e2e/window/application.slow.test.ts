@@ -81,6 +81,28 @@ test.each([1, 15, 60, 300])('an application of %i workloads is legible', { timeo
   await expectAccessible(page)
 })
 
+test('its cards return to their places after the terminal has squeezed it', { timeout: 300_000 }, async () => {
+  const { page, show, apply, skip } = await open(3)
+  await apply(generatedApplication(8).manifests)
+  await skip(40_000)
+  await show('map/application')
+  await page.getByText(/^8 workloads ·/).waitFor()
+  await page.locator('.xterm', { hasText: 'root@' }).waitFor()
+  await settled(page)
+  const usual = await cardsInView(page)
+  const rows = () => page.locator('.xterm-rows > div').count()
+  await page.locator('.xterm textarea').focus()
+  for (const count of [11, 16, 21]) {
+    await page.keyboard.type(`seq ${count}\n`)
+    await poll(rows).toBe(count + 2)
+    await settled(page)
+    await poll(() => illegibleTexts(page)).toEqual([])
+  }
+  await page.getByRole('main').focus()
+  await poll(rows).toBe(8)
+  await poll(() => cardsInView(page)).toEqual(usual)
+})
+
 test('it opens by itself for an application that the nodes cannot show, once', { timeout: 300_000 }, async () => {
   const { page, bridge, show, apply, skip } = await open(3)
   let saved: unknown
