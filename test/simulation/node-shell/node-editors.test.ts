@@ -63,3 +63,18 @@ test("less pages through a command's output", async () => {
   expect(drawn(terminal).join('\n')).toContain('\nback\n')
   terminal.close()
 })
+
+test('vim answers a typed key that it lacks, and notes only what its start-up lacks', async () => {
+  const notes = () =>
+    lab.cluster.kernel.notes.list().entries.flatMap(({ feature }) => (feature.startsWith('vim') ? feature : []))
+  const terminal = new TestTerminal(lab)
+  await terminal.type('vim -c vsplit\r')
+  for (const keys of ['K', ':set mouse=a\r', 'i\x0e']) {
+    await terminal.type(keys)
+    expect(drawn(terminal)[29]).toContain('is not simulated')
+  }
+  await terminal.type('\x1b')
+  expect(await terminal.type(':\x04')).toContain('CTRL-D is not simulated')
+  terminal.close()
+  expect(notes()).toEqual(['vim: :vsplit'])
+})
