@@ -1,8 +1,8 @@
 import type { LabFrame, WindowFrame } from '../../preload/contract/frames.ts'
 import type { StoredDisks } from './disk-storage/stored-disks.node.ts'
 
-/** These services wait for the disk themselves, so that they can report a full one. */
-const selfGated: ReadonlySet<string> = new Set(['console.login', 'console.run', 'storage.copyDisks'])
+/** These services wait for the disk themselves, so that they can report a full one, or tell nothing that it holds. */
+const selfGated: ReadonlySet<string> = new Set(['console.login', 'console.places', 'console.run', 'storage.copyDisks'])
 
 /** Holds the frames that a thread sends to its lab until the state that they reflect is durable. */
 export class GatedFrames {

@@ -1,4 +1,4 @@
-import type { ShellPlace } from './shell-place.ts'
+import type { ShellKubeconfig } from './shell-kubeconfig.ts'
 
 /**
  * Marks say what a terminal's output means. They travel beside the bytes and never in them, so a pipe or a file loses
@@ -84,7 +84,8 @@ export type Moment =
       readonly shell: string
       readonly machine: string
       readonly isContinued: boolean
-      readonly place?: ShellPlace | undefined
+      /** Absent if the files have no context, or cannot be read. */
+      readonly kubeconfig?: ShellKubeconfig | undefined
     }
   | EditedLine
   /** The shell runs this line, whose output starts here. */

@@ -1,4 +1,4 @@
-import type { ShellKubeconfig } from '../../preload/contract/shell-place.ts'
+import type { ShellKubeconfig } from '../../preload/contract/shell-kubeconfig.ts'
 import type { Mark, MarkedOutput, Moment } from '../../preload/contract/terminal-marks.ts'
 
 const prompt = '\x1b[1;33mcontrolplane\x1b[0m:\x1b[1;34m~\x1b[0m$ '
@@ -67,8 +67,7 @@ export class FakeShell {
   }
 
   #prompt(): void {
-    const place = { directory: '/root', variables: {}, kubeconfig }
-    this.#mark({ type: 'prompt', shell, machine: 'controlplane', isContinued: false, place })
+    this.#mark({ type: 'prompt', shell, machine: 'controlplane', isContinued: false, kubeconfig })
     this.#data += prompt
   }
 

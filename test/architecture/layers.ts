@@ -36,7 +36,7 @@ const markedText = 'main/text/marked-text.ts'
 /** What a terminal's output means. */
 const terminalMarks = [
   'preload/contract/terminal-marks.ts',
-  'preload/contract/shell-place.ts',
+  'preload/contract/shell-kubeconfig.ts',
   'main/text/marked-output.ts',
 ]
 const base = ['main/kernel', 'main/api/machinery', 'main/api/generated', topics, failures, markedText, ...terminalMarks]

@@ -4,13 +4,18 @@ import type { Cluster } from '../cluster.ts'
 import { notifying, openGate } from '../../kernel/output-gate.ts'
 import type { PublishPort } from '../../node-commands/clients/listening.ts'
 import { onFinishedCommand, type FinishedCommand } from '../../node-commands/host/finished-commands.ts'
+import type { ShellPlace } from '../../programs/shell/interactive/shell-place.ts'
+import { shellPlaces } from '../../programs/shell/interactive/waiting-shells.ts'
 import type { ScoreCommand } from '../live-traffic/inputs.ts'
 import { consoleLabel, ConsoleSessions, type ConsoleInput, type ConsoleOpen } from './console-sessions.ts'
 import type { LabCapture } from './lab-capture.ts'
 import { portPublisher, type NodePort } from './published-ports.ts'
 import { commandRunner, type CommandResult, type NodeCommand } from './run-command.ts'
 
-export type { FinishedCommand }
+export type { FinishedCommand, ShellPlace }
+
+/** By the `shell` of a prompt's mark. */
+export type ShellPlaces = Readonly<Record<string, ShellPlace>>
 
 export type LoginEvent =
   | { readonly type: 'output'; readonly bytes: Uint8Array; readonly marks?: readonly Mark[] }
@@ -24,6 +29,7 @@ export type LoginInput = Exclude<ConsoleInput, ConsoleOpen>
 /** The login services, which only the lab can call, not a window. */
 export interface ConsoleBridge {
   call(name: 'console.input', input: LoginInput): Promise<unknown>
+  call(name: 'console.places', argument: null): Promise<ShellPlaces>
   call(name: 'console.run', command: NodeCommand): Promise<CommandResult>
   call(name: 'console.capture', argument: null): Promise<LabCapture>
   call(name: 'console.publish', target: NodePort): Promise<number>
@@ -86,6 +92,7 @@ export function withConsoleServices(cluster: Cluster, services: Services, publis
     calls: {
       ...services.calls,
       'console.input': enter,
+      'console.places': () => shellPlaces(cluster.kernel),
       'console.run': (command: NodeCommand) =>
         run(command).then((result) => new Promise((resolve) => commandGate(() => resolve(result)))),
       'console.capture': async () => (await import('./lab-capture.ts')).captureLab(cluster),

@@ -1,4 +1,3 @@
-import type { ShellPlace } from '../../../preload/contract/shell-place.ts'
 import type { Mark, Moment } from '../../../preload/contract/terminal-marks.ts'
 
 export const interruptKey = '\x03'
@@ -8,7 +7,7 @@ const clearLine = '\x05\x15'
 export interface OpenShell {
   readonly id: string
   readonly machine: string
-  readonly place: ShellPlace | undefined
+  readonly hasKubeconfig: boolean
   readonly isContinued: boolean
   /** The line that it runs, until its next prompt. */
   running?: string
@@ -28,9 +27,18 @@ export class ShellState {
   submittedAt: number | undefined
   /** Whether the last key left something typed. It is all that is known about a program that sends no marks. */
   hasTyped = false
+  /** How often keys have been sent. A lost login counts as Ctrl-C. */
+  inputs = 0
+  /** What a lesson's buttons have run here, since the login connected. */
+  readonly lessonCommands = new Set<string>()
 
   get shells(): readonly OpenShell[] {
     return this.#shells
+  }
+
+  /** Whether some lines of a button's command have yet to end. */
+  get hasLinesAhead(): boolean {
+    return this.#linesAhead > 0
   }
 
   /** Whether the innermost shell waits for a new command, with nothing on its line. */
@@ -54,6 +62,7 @@ export class ShellState {
 
   /** Notes keys that are sent to the login. */
   noteKeys(keys: string): void {
+    this.inputs++
     this.#line = undefined
     this.#linesAhead = 0
     this.#offered = undefined
@@ -77,15 +86,16 @@ export class ShellState {
     if (moment.type === 'line') this.#line = moment.isSearching ? undefined : moment.text
     else if (moment.type === 'lost') {
       this.#shells = []
+      this.lessonCommands.clear()
       this.noteKeys(interruptKey)
     } else if (moment.type === 'run') {
       const shell = this.#shells.find(({ id }) => id === moment.shell)
       if (shell) shell.running = moment.text
     } else if (moment.type === 'prompt') {
-      const { shell: id, machine, place, isContinued } = moment
+      const { shell: id, machine, kubeconfig, isContinued } = moment
       const depth = this.#shells.findIndex((shell) => shell.id === id)
       if (depth >= 0) this.#shells.length = depth
-      this.#shells.push({ id, machine, place, isContinued })
+      this.#shells.push({ id, machine, hasKubeconfig: kubeconfig !== undefined, isContinued })
       this.#line = ''
       // The lines after one that starts a shell stay with the outer shell, until the new one exits.
       this.#linesAhead = depth < 0 ? 0 : Math.max(0, this.#linesAhead - 1)

@@ -1,7 +1,6 @@
 import { release } from 'node:os'
 import { BridgeError, type Bridge } from '../../../preload/contract/bridge.ts'
 import { jumpHost } from '../../../preload/contract/exam.ts'
-import type { ShellPlace } from '../../../preload/contract/shell-place.ts'
 import type {
   ButtonCommand,
   EnteredCommand,
@@ -9,7 +8,7 @@ import type {
   TerminalSession,
   TerminalTarget,
 } from '../../../preload/contract/terminal.ts'
-import type { ConsoleBridge } from '../../cluster/console/console-services.ts'
+import type { ConsoleBridge, ShellPlace } from '../../cluster/console/console-services.ts'
 import { jumpHostLogin } from '../../cluster/console/jump-host-login.ts'
 import { processTable } from '../host/process-table.ts'
 import { notice, type Backend, type BackendListener, type TerminalSize } from './backend.ts'
@@ -69,6 +68,11 @@ export class Terminals {
       list: () => [...this.#sessions.values()].filter(({ facts }) => facts.target.kind === 'node'),
       defaultMachine: () =>
         options.jumpHost ? jumpHost : titleOf({ kind: 'node', machine: '' }, options.loginMachine?.()),
+      // A call fails only if the lab has stopped, which its logins report.
+      places: async () =>
+        (await this.#thread()
+          ?.call('console.places', null)
+          .catch(() => undefined)) ?? {},
       open: (machine, { columns, rows }, place) => this.open({ kind: 'node', machine }, columns, rows, place),
       send: (id, keys) => this.#send(id, keys),
       close: (id) => this.close(id),

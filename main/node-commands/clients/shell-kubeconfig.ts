@@ -1,4 +1,4 @@
-import type { ShellKubeconfig } from '../../../preload/contract/shell-place.ts'
+import type { ShellKubeconfig } from '../../../preload/contract/shell-kubeconfig.ts'
 import { mergeConfigs } from '../../cli/common/config/kubeconfig.ts'
 import { configPaths, loadConfigs } from '../../cli/common/config/load.ts'
 import type { Machine } from '../../kernel/machine.ts'

@@ -7,8 +7,7 @@ import { defaultTarget, useTerminals } from './terminals.ts'
 
 async function prompt(id: string, namespace: string, readAt: number, source = 'config'): Promise<void> {
   const kubeconfig = { source, readAt, contexts: ['a'], current: { context: 'a', namespace } }
-  const place = { directory: '/', variables: {}, kubeconfig }
-  useShells().take(id, { type: 'prompt', shell: id, machine: 'controlplane', isContinued: false, place }, true)
+  useShells().take(id, { type: 'prompt', shell: id, machine: 'controlplane', isContinued: false, kubeconfig }, true)
   await nextTick()
 }
 

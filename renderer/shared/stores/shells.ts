@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia'
 import { shallowReactive, shallowRef } from 'vue'
-import type { ShellKubeconfig } from '../../../preload/contract/shell-place.ts'
+import type { ShellKubeconfig } from '../../../preload/contract/shell-kubeconfig.ts'
 import type { EditedLine, Moment } from '../../../preload/contract/terminal-marks.ts'
 
 /** The prompt at which a session's shell waits. */
@@ -27,7 +27,7 @@ export const useShells = defineStore('shells', () => {
     if (moment.type === 'prompt') {
       prompts.set(sessionId, { machine: moment.machine, isContinued: moment.isContinued })
       running.delete(sessionId)
-      if (moment.place?.kubeconfig) kubeconfigs.set(sessionId, moment.place.kubeconfig)
+      if (moment.kubeconfig) kubeconfigs.set(sessionId, moment.kubeconfig)
       else kubeconfigs.delete(sessionId)
     } else if (moment.type === 'line' && prompt) prompts.set(sessionId, { ...prompt, line: moment })
     else if (moment.type === 'lost') forget(sessionId)

@@ -2,10 +2,11 @@ import { stripVTControlCharacters } from 'node:util'
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { LoginEvent } from '../../../main/cluster/console/console-services.ts'
 import { consoleLabel, ConsoleSessions, type ConsoleInput } from '../../../main/cluster/console/console-sessions.ts'
-import { settleMs } from '../../../main/lab/terminals/button-commands.ts'
+import { settleMs, waitMs } from '../../../main/lab/terminals/button-commands.ts'
 import { sessionsMax, Terminals, type TerminalOptions } from '../../../main/lab/terminals/terminals.ts'
+import { shellPlaces } from '../../../main/programs/shell/interactive/waiting-shells.ts'
 import type { Bridge } from '../../../preload/contract/bridge.ts'
-import type { ShellKubeconfig } from '../../../preload/contract/shell-place.ts'
+import type { ShellKubeconfig } from '../../../preload/contract/shell-kubeconfig.ts'
 import type { Moment } from '../../../preload/contract/terminal-marks.ts'
 import type { ButtonCommand } from '../../../preload/contract/terminal.ts'
 import { createLab, type SimulatedLab } from '../support/simulated-lab.ts'
@@ -31,7 +32,9 @@ function consoleBridge(): Bridge {
     else enter(open, emit)
     return () => enter({ type: 'close', id: open.id })
   }
-  return { listen, call: async (_: string, input: ConsoleInput) => enter(input) } as unknown as Bridge
+  const call = async (name: string, input: ConsoleInput) =>
+    name === 'console.places' ? shellPlaces(lab.cluster.kernel) : enter(input)
+  return { listen, call } as unknown as Bridge
 }
 
 /** Runs the lab's clock and the host's together. */
@@ -168,6 +171,63 @@ describe('a button’s command', { timeout: 60_000 }, () => {
     expect(await click('true', { activeId: other, lesson: { shown, interrupts: false } })).toBe(other)
   })
 
+  test('has the directory and the variables that the running line has set, but not those of one command', async () => {
+    await type('cd /etc; export COLOUR=red; COLOUR=blue SIZE=9 eval sleep 99\r')
+    expect(outputOf(await click('echo $COLOUR$SIZE in $PWD')).text).toContain('red in /etc')
+  })
+
+  test('keeps an exported variable that the start-up files set otherwise', async () => {
+    await type('echo export COLOUR=grey >> ~/.bashrc; export COLOUR=red\rsleep 99\r')
+    const other = await click('echo is $COLOUR; bash')
+    await type('echo then $COLOUR; rm ~/.bashrc\r', other)
+    expect(outputOf(other).text).toMatch(/is red.*then grey/s)
+  })
+
+  test.each([
+    ['$port', 'port=80', 'echo node01:${port}'],
+    ['greet', 'alias greet="echo 80"', 'true && greet'],
+    ['greet', 'greet() { echo 80; }', 'greet | cat'],
+  ])('runs only in a shell that has %s', async (name, definition, use) => {
+    await type(`${definition}\r`)
+    await type('half')
+    const activeId = await click(`for port in 1; do echo $port greet; done | cat; echo '$port'`)
+    await expect(send(use, { activeId })).rejects.toThrow(`needs ${name}`)
+    await type('\x15')
+    expect(await click(use, { activeId })).toBe(first)
+  })
+
+  test('of a lesson waits for the lesson’s last command, and for all its lines', async () => {
+    await click('old=7; sleep 5\nsleep 5', lesson)
+    await Promise.all([send('echo $old', lesson), pass(9_000)])
+    expect([linesRun(first).at(-1), terminals.list().length]).toEqual(['echo $old', 1])
+  })
+
+  test.each([
+    ['is stopped', () => type('\x03')],
+    ['gets keys', () => type('echo mine')],
+    ['does not end', () => pass(waitMs)],
+  ])('of a lesson is refused if the command before it %s', async (_, then) => {
+    await click('sleep 999', lesson)
+    await Promise.all([expect(send('echo b', lesson)).rejects.toThrow('previous command'), pass(500).then(then)])
+    expect([linesRun(first), terminals.list().length]).toEqual([['sleep 999'], 1])
+  })
+
+  test.each(['kubectl get pods -w', 'watch date', 'tail -f /etc/hosts'])('of a lesson passes its %s', async (line) => {
+    await click(line, lesson)
+    expect(await click('true', lesson)).not.toBe(first)
+  })
+
+  test('of a lesson stays on the node of its page’s ssh after it has changed tabs', async () => {
+    const page = { lesson: { shown: ['ssh worker-1'], interrupts: false } }
+    await click('ssh worker-1', page)
+    await click('nano notes', page)
+    let activeId = first
+    for (const text of ['true', 'echo one $(hostname)', 'kubectl version', 'echo two $(hostname)'])
+      activeId = await click(text, { activeId, ...page })
+    expect(outputOf(activeId).text).toMatch(/one worker-1.*two worker-1/s)
+    expect(outputOf(await click('echo on $(hostname)', { activeId, ...lesson })).text).toContain('on controlplane')
+  })
+
   test('of a lesson goes on in the container that it has entered', async () => {
     await type('kubectl run box --image=busybox -- sleep 999\r', first, 20_000)
     await click('kubectl exec -it box -- sh', lesson)
@@ -175,6 +235,9 @@ describe('a button’s command', { timeout: 60_000 }, () => {
     for (const text of ['echo in $(hostname)', 'true\nexit', 'echo on $(hostname)'])
       expect(await click(text, lesson)).toBe(first)
     expect(outputOf(first).text).toMatch(/in box.*on controlplane/s)
+    for (const text of ['kubectl exec -it box -- sh', 'sleep 8']) await click(text, lesson)
+    await Promise.all([send('echo still $(hostname)', lesson), pass(6_000)])
+    expect(outputOf(first).text).toContain('still box')
   })
 
   test('interrupts the lesson’s watch, but not the user’s', async () => {
@@ -222,7 +285,7 @@ describe('a button’s command', { timeout: 60_000 }, () => {
 test('each prompt tells the namespace and the context of its own shell', { timeout: 60_000 }, async () => {
   async function after(line: string): Promise<ShellKubeconfig | undefined> {
     await type(`${line}\r`, first, 1_000)
-    return outputOf(first).moments.findLast((moment) => moment.type === 'prompt')?.place?.kubeconfig
+    return outputOf(first).moments.findLast((moment) => moment.type === 'prompt')?.kubeconfig
   }
   const admin = 'kubernetes-admin@kubernetes'
   const atFirst = { contexts: [admin], current: { context: admin, namespace: 'default' } }

@@ -1,4 +1,4 @@
-import type { ShellKubeconfig } from '../../../../preload/contract/shell-place.ts'
+import type { ShellKubeconfig } from '../../../../preload/contract/shell-kubeconfig.ts'
 import type { Mark, Moment } from '../../../../preload/contract/terminal-marks.ts'
 import type { OpenFile, Reader } from './open-file.ts'
 import type { Signal } from './signals.ts'

@@ -10,7 +10,7 @@ import type { Interpreter } from '../execution/interpreter.ts'
 import type { Invocation } from '../invocation.ts'
 import { warnsOfStoppedJobs } from '../builtins/job-builtins.ts'
 import { endOfInput, lineCancelled, LineEditor } from './line-editor.ts'
-import { placeOf } from './shell-place.ts'
+import { restoreInherited } from './shell-place.ts'
 import { isIncomplete } from '../syntax/parse.ts'
 import { newlines } from '../execution/source.ts'
 import { readStartupFiles } from '../startup.ts'
@@ -38,6 +38,7 @@ export async function runInteractively(interpreter: Interpreter, invocation: Inv
   state.set('PS2', '> ')
   state.set('PS4', '+ ')
   await readStartupFiles(interpreter, invocation)
+  restoreInherited(interpreter)
   interpreter.interrupted = false
   loadHistory(interpreter)
   const shell = `${context.stack.machine}:${context.pid}`
@@ -54,7 +55,7 @@ export async function runInteractively(interpreter: Interpreter, invocation: Inv
         shell,
         machine: context.stack.machine,
         isContinued: pending !== '',
-        place: placeOf(interpreter),
+        kubeconfig: terminal.takesMarks ? terminal.kubeconfigOf?.(state.environment(), context.cwd) : undefined,
       },
       complete: (before) => complete(interpreter, pending + before),
       choices: { earlierLines: pending, offer: (line) => offerChoices(interpreter, line) },

@@ -8,12 +8,3 @@ export interface ShellKubeconfig {
   /** Absent if the current context is not set, or does not exist. */
   readonly current?: { readonly context: string; readonly namespace: string }
 }
-
-/** What decides the meaning of a command at a prompt. */
-export interface ShellPlace {
-  readonly directory: string
-  /** What the shell has exported since it started. */
-  readonly variables: Readonly<Record<string, string>>
-  /** Absent if the files have no context, or cannot be read. */
-  readonly kubeconfig?: ShellKubeconfig | undefined
-}
