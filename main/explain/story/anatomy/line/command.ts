@@ -22,6 +22,8 @@ export interface LineScope {
   readonly text: string
   readonly names: ShellNames
   readonly mask: TextMask
+  /** Counts the words that are read, and throws a RangeError once they are too many. */
+  count(words: readonly LineWord[]): void
 }
 
 export interface Explained {
@@ -32,6 +34,8 @@ export interface Explained {
 /** Marks what the declarations alone show to be wrong, and nothing that only the server could tell. */
 const unsent: Outcome = { failed: true, sent: [], partial: true }
 const labelledWordsMax = 300
+/** The value of these flags decides whether a command only reads. */
+const decidesEffect = /^--(?:dry-run|local|list|help)=/
 
 /** Programs that run the command after them, each with its own operands before that command. */
 const wrappers = new Map<string, readonly string[]>([
@@ -80,6 +84,7 @@ function unread(line: LineScope, words: readonly LineWord[], help = 'An argument
 }
 
 function explainProgram(line: LineScope, words: readonly LineWord[], input: readonly string[]): Explained {
+  line.count(words)
   const [first, ...rest] = words
   if (!first) return { parts: [], effect: reads }
   const builtin = builtinIndex.get(first.value)
@@ -99,6 +104,7 @@ function explainProgram(line: LineScope, words: readonly LineWord[], input: read
   const operands: string[] = []
   const ownOperands = wrappers.get(name)
   const values = words.map(({ value }) => value)
+  const helpAt = operandHelp(name, values.slice(1))
   let at = 1
   for (let takesOptions = name !== 'echo'; at < values.length; at += parts.at(-1)?.words.length ?? 1) {
     const word = values[at] ?? ''
@@ -113,7 +119,7 @@ function explainProgram(line: LineScope, words: readonly LineWord[], input: read
     else {
       parts.push({
         ...argument,
-        help: ownOperands?.[operands.length] ?? operandHelp(name, operands.length, values.slice(1)),
+        help: ownOperands?.[operands.length] ?? helpAt(operands.length),
       })
       operands.push(word)
     }
@@ -158,7 +164,9 @@ function explainTool(
   )
   return {
     parts: [...placed(line, words, parts), ...unread(line, words.slice(labelledWordsMax))],
-    effect: toolEffect(reading, parts, input),
+    effect: words.some(({ value, isOpen }) => isOpen && decidesEffect.test(value))
+      ? unknownEffectOf(reading.name)
+      : toolEffect(reading, parts, input),
   }
 }
 

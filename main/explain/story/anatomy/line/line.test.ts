@@ -146,4 +146,15 @@ test('every beginning of a line can be explained, and a huge line is bounded', (
   for (let length = 0; length <= line.length; length++)
     for (const { start, end } of explain(line.slice(0, length)).parts) expect(start).toBeLessThanOrEqual(end)
   expect(explain(`k delete po ${'a '.repeat(5_000)}`).parts.length).toBeLessThanOrEqual(400)
+  expect(explain(`grep ${'a '.repeat(1_000)}`).parts).toHaveLength(400)
 })
+
+test.each([
+  ['many words', `echo ${'a '.repeat(40_000)}`],
+  ['many wrappers', `${'sudo '.repeat(1_000)}ls`],
+  ['deep nesting', `echo ${'$('.repeat(3_000)}`],
+  ['a run of dashes', `uniq ${'-'.repeat(80)} a b`],
+  ['a dry run that a variable decides', 'k delete po a --dry-run=$MODE'],
+])('the effect of a line with %s is not known', (_, line) =>
+  expect(explain(line).effects.map(({ kind }) => kind)).toEqual(['unknown']),
+)

@@ -11,13 +11,25 @@ import { argumentWords, lineWord, type LineWord, type ShellNames } from './words
 
 const lengthMax = 100_000
 const partsMax = 400
+/** The lab waits meanwhile, and each edit of the line asks again. */
+const wordsMax = 5_000
+const tooLong: LineAnatomy = { parts: [], effects: [unknown('This text is too long to explain')] }
 const mistakeRemark = 'Check the marked words first. As it stands, the line may fail.'
 const changesShell = changes('Changes this shell’s variables or aliases')
 
 /** `earlier` is the finished lines of a continued command. Places count from the start of `typed`. */
 export function lineAnatomy(earlier: string, typed: string, names: ShellNames, mask: TextMask): LineAnatomy {
+  try {
+    return earlier.length + typed.length > lengthMax ? tooLong : anatomyOf(earlier, typed, names, mask)
+  } catch (error) {
+    // It has too many words, or is nested deeper than the stack allows.
+    if (error instanceof RangeError) return tooLong
+    throw error
+  }
+}
+
+function anatomyOf(earlier: string, typed: string, names: ShellNames, mask: TextMask): LineAnatomy {
   const text = earlier + typed
-  if (text.length > lengthMax) return { parts: [], effects: [unknown('This text is too long to explain')] }
   const script = parseJoined(text)
   const walk = new LineWalk(text, names, mask)
   walk.script(script)
@@ -64,7 +76,13 @@ class LineWalk {
         return own && text.slice(own.end, this.#position).includes('\n') ? own.text : shell.alias(name)
       },
     }
-    this.#line = { text, names, mask }
+    let wordsLeft = wordsMax
+    const count = (words: readonly LineWord[]): void => {
+      // A long word counts as several, because each level of `$(…)` repeats the levels inside it.
+      for (const { value } of words) wordsLeft -= Math.ceil((value.length + 1) / 100)
+      if (wordsLeft < 0) throw new RangeError('too many words')
+    }
+    this.#line = { text, names, mask, count }
   }
 
   /** Explains a script's commands, and then the operators and keywords that are left between them. */

@@ -30,8 +30,8 @@ const shifting = byName({
   'jq, yq': /^(?:-\w*f|--(?:from|arg|slurpfile|rawfile)|(?:e|ea|eval|eval-all)$)/,
 })
 
-/** Describes a program's operand. `words` are all the words after the program's name. */
-export function operandHelp(program: string, index: number, words: readonly string[]): string {
+/** Describes each of a program's operands, by its index. `words` are all the words after the program's name. */
+export function operandHelp(program: string, words: readonly string[]): (index: number) => string {
   const known = words.some((word) => shifting.get(program)?.test(word)) ? undefined : operands.get(program)
-  return known?.[Math.min(index, known.length - 1)] ?? `An argument of ${program}`
+  return (index) => known?.[Math.min(index, known.length - 1)] ?? `An argument of ${program}`
 }

@@ -30,7 +30,7 @@ const rules = byName<readonly Rule[]>({
     [/^(?!.*(?:^| )(?:-[a-zA-Z]*[is]|--split))/s, reads],
   ],
   sort: [[/^(?!.*(?:^| )(?:-[a-zA-Z]*o|--o))/s, reads]],
-  uniq: [[/^(?:-\S+ ?)*\S*$/, reads]],
+  uniq: [[/^(?:-\S+ )*\S*$/, reads]],
   find: [[/^(?!.*-(?:delete|exec|ok|fprint|fls))/s, reads]],
   printf: [[/^(?!-v)/, reads]],
   ss: [[/^(?!.*(?:K|--kill))/s, reads]],
