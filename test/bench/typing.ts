@@ -28,7 +28,7 @@ async function timeOfKey(page: Page, key: string, condition: string): Promise<nu
 
 async function type(page: Page, line: string): Promise<void> {
   await page.keyboard.insertText(line)
-  await page.waitForFunction(`${screen}.endsWith(${JSON.stringify(line.trim())})`)
+  await page.locator('.xterm-rows', { hasText: new RegExp(`${line.trim()}\\s*$`) }).waitFor()
   await sleep(300)
 }
 

@@ -10,9 +10,9 @@ export const toneColours: Readonly<Record<Exclude<Tone, 'strong'>, string>> = {
   completed: '--state-completed',
   warning: '--warning',
   muted: '--text-second',
-  key: '--state-pending',
+  key: '--syntax-key',
   string: '--text',
-  literal: '--state-terminating',
+  literal: '--syntax-number',
   added: '--state-running',
   removed: '--state-failed',
 }
