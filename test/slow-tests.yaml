@@ -60,6 +60,7 @@ main/cli/helm: >
 main/cli/kubectl: >
   parity/{parity,flags,help,help-wording,kinds,mistakes,generated-objects,custom-resources,completion}
   parity/routines/{cards-*,editing,objects,sessions} simulation/kubectl/help-examples e2e/clients/kubectl-flows
+  e2e/terminal/links
 main/cli/kubectl/kustomize: lesson/**/*overlay*
 main/cli/manifests: parity/{mistakes,parity} simulation/diagnosis/preview
 main/cli/ssh: e2e/terminal/node-shell simulation/node-shell/node-login
@@ -68,6 +69,7 @@ main/cluster: simulation/cluster/{startup,component-settings} simulation/stored-
 main/cluster/cloud: simulation/cloud e2e/clients/cloud
 main/cluster/console: >
   simulation/node-shell/node-{shell,login} simulation/workloads/pause e2e/terminal/{terminal,node-shell}
+  simulation/kubectl/output-marks-digest
 main/cluster/debugger: simulation/debugger e2e/app/library-debugger e2e/branches/debugger
 main/cluster/external-input: >
   e2e/branches/branch-{lab,kinds,property} e2e/clients/{ha,outside-calls,port-*} simulation/cloud/cloud-replay
@@ -142,6 +144,7 @@ main/explain/search: e2e/window/help e2e/objects/{answers,inspector}
 main/explain/story: >
   simulation/stories simulation/dashboards simulation/requests simulation/lessons/point-pictures
   e2e/window/{share,request,story-fit,typed-credentials}
+main/explain/story/anatomy: e2e/terminal/explain
 main/explain/usage: simulation/objects/usage
 
 main/kernel: >
@@ -212,7 +215,9 @@ main/node/systemd: >
   lesson/repairs/kubelet-config
 
 main/node-commands: simulation/node-shell parity/{option-tables,node-tools}
-main/node-commands/clients: parity/routines/{editing,sessions,helm} e2e/helm/node-helm simulation/images/downloads
+main/node-commands/clients: >
+  parity/routines/{editing,sessions,helm} e2e/helm/node-helm simulation/images/downloads
+  simulation/kubectl/output-marks-digest
 main/node-commands/containerd: simulation/images/image-builds simulation/kubelet/container-runtimes
 main/node-commands/crictl: simulation/kubelet/container-runtimes simulation/cards lesson/tour/*runtime
 main/node-commands/docker: >
@@ -250,6 +255,7 @@ main/programs/servers: >
   parity/{nginx,ingress-nginx} simulation/workloads/tutorials simulation/traffic/traffic-causes
   simulation/addons/registry simulation/diagnosis/unanswered
 main/programs/shell: parity/{differential,tools} simulation/node-shell/node-{shell,login} e2e/terminal/terminal
+main/programs/shell/interactive: e2e/terminal/{line,where,blocks}
 
 main/server: >
   e2e/app/{window-token,self-test} e2e/desktop/{command,files-in-browser} e2e/objects/{problems-command,addons}
@@ -298,7 +304,7 @@ renderer/shared: >
 renderer/shell/addons: e2e/objects/addons
 renderer/shell/app: >
   e2e/window/{any-size,every-mode,start-and-idle,window-views} e2e/desktop/{every-command,paste,pictures}
-  e2e/stored-labs/recovery e2e/site/translation e2e/lessons/step-fit
+  e2e/stored-labs/recovery e2e/site/translation e2e/lessons/step-fit e2e/terminal/room
 renderer/shell/assistant: e2e/desktop/assistant e2e/assistant/promises
 renderer/shell/downloads: e2e/terminal/downloads e2e/objects/images e2e/clients/outside-calls
 renderer/shell/file-review: e2e/desktop/{files*,paste}

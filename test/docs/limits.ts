@@ -294,6 +294,9 @@ results. The [load generators](servers.md#load-generators) that run in pods have
 You can open ${count(terminals.sessionsMax)} terminals, with ${count(unexported.panes)} panes in a tab and ${count(unexported.scrollback)} lines of scrollback. A tab shows \`[Output skipped]\` if over
 ${size(output.backlogMax)} of output is waiting, or over ${size(output.backlogAfterInterruptMax)} when you press Ctrl-C.
 
+The last ${count(unexported.commandDots)} commands have a dot. An opened output has up to ${count(unexported.outputRows)} rows, and says so if its start is gone.
+A line of up to ${count(unexported.explainedLine)} characters can be explained.
+
 The workspace can hold up to ${size(workspace.workspaceLimits.totalBytes)}, in up to ${count(workspace.workspaceLimits.entries)} files and folders.
 Folders can be nested ${count(workspace.workspaceLimits.depth)} levels deep. One file may have ${size(workspace.workspaceLimits.fileBytes)}.
 

@@ -27,5 +27,8 @@ export const unexported = {
   devicePods: numberIn('renderer/dashboards/devices/RequestCells.vue', 'podsMax = #\n'),
   devices: numberIn('renderer/dashboards/devices/DeviceChips.vue', 'devicesMax = #\n'),
   panes: numberIn('renderer/shared/stores/terminals.ts', 'panesMax = #\n'),
+  outputRows: numberIn('renderer/shell/terminal/blocks/output.ts', 'outputRowsMax = #\n'),
+  commandDots: numberIn('renderer/shell/terminal/blocks/blocks.ts', 'blocksMax = #\n'),
+  explainedLine: numberIn('main/explain/story/anatomy/line/line.ts', 'lengthMax = #\n'),
   scrollback: numberIn('renderer/shell/terminal/TerminalScreen.vue', 'scrollback: #,'),
 }

@@ -170,8 +170,15 @@ time/where-you-cannot-branch: branch from here is disabled, merge a branch
 
 # Run applications
 terminal/run-a-command: where do I type kubectl, how to use the terminal
+terminal/get-help-with-a-line: tab completion for kubectl flags, I forgot a flag, what does this command line do,
+  explain a command before I run it, grey suggestion from history
+terminal/read-the-output: colours in kubectl output, copy a command's output, search a long output, exit status,
+  what does a column mean, dot beside a command
+terminal/size-and-place: the terminal is too small, the terminal keeps changing its size, terminal beside the map
+terminal/change-the-namespace: switch the current namespace or context, kubens, kubectx, which namespace am I in
+terminal/commands-from-buttons: a button opened another terminal tab, where does a clicked command run
 terminal/which-commands-exist: which commands can I use, list of available commands, supported linux tools,
-  help is not simulated, the terminal says not simulated, command not found, what can I type in the terminal,
+  the terminal says not simulated, command not found, what can I type in the terminal,
   what to do when a command is not simulated, man pages, which programs are installed,
   the terminal does not know a command, is a tool available on the node, unknown command, htop git or tmux
 terminal/can-the-terminal-harm-my-computer: is the terminal safe, I am root on a simulated node, is it a sandbox,
