@@ -5,11 +5,13 @@ import { isOffered } from '../bridge/availability.ts'
 import { useLatest } from '../bridge/stream.ts'
 import { useLesson } from './lessons.ts'
 import { useSettings } from './settings.ts'
+import { useShells } from './shells.ts'
 import { useTerminals } from './terminals.ts'
 
 /** The hints for mistakes in simulated terminals, as far as the setting and the current lesson allow them. */
 export const useHints = defineStore('hints', () => {
   const settings = useSettings()
+  const shells = useShells()
   const terminals = useTerminals()
   const isOn = computed(() => isOffered('hints.state') && settings.all.terminalHints !== false)
   const { value: latest } = useLatest('hints.state', () => (isOn.value ? null : undefined))
@@ -28,7 +30,7 @@ export const useHints = defineStore('hints', () => {
   async function typeCorrection(): Promise<void> {
     const correction = current.value?.correction
     if (!correction || /\p{Cc}/u.test(correction)) return
-    await terminals.type(correction, { activeId: terminals.lastLine?.id ?? terminals.activeId })
+    await terminals.type(correction, { activeId: shells.lastRun?.id ?? terminals.activeId })
   }
 
   return {

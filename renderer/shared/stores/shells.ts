@@ -14,8 +14,7 @@ export interface Prompt {
 export const useShells = defineStore('shells', () => {
   /** By session, while no command runs in it. */
   const prompts = shallowReactive(new Map<string, Prompt>())
-  /** A new object for each moment that is not replayed. Watch it with `flush: 'sync'` to see them all. */
-  const last = shallowRef<{ readonly sessionId: string; readonly moment: Moment }>()
+  /** A new object for each line that runs, with its session. */
   const lastRun = shallowRef<{ readonly id: string; readonly text: string }>()
   /** The sessions in which a line runs. */
   const running = shallowReactive(new Set<string>())
@@ -36,7 +35,6 @@ export const useShells = defineStore('shells', () => {
       running.add(sessionId)
       if (!isReplay) lastRun.value = { id: sessionId, text: moment.text }
     }
-    if (!isReplay) last.value = { sessionId, moment }
   }
 
   function forget(sessionId: string): void {
@@ -57,5 +55,5 @@ export const useShells = defineStore('shells', () => {
     return newest
   }
 
-  return { prompts, running, last, lastRun, take, forget, emptyPromptMachine, kubeconfigOf }
+  return { prompts, running, lastRun, take, forget, emptyPromptMachine, kubeconfigOf }
 })

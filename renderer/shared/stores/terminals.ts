@@ -226,8 +226,6 @@ export const useTerminals = defineStore('terminals', () => {
     isLeft,
     /** Whether the active terminal's prompt has text that has not been entered. */
     isMidLine: computed(() => Boolean(shells.prompts.get(activeId.value)?.line?.text)),
-    /** A new object for each line that a node's shell runs, with its session. */
-    lastLine: computed(() => shells.lastRun),
     write,
     forward,
     pasted,

@@ -3,6 +3,9 @@ import { onScopeDispose, shallowRef } from 'vue'
 /** The element that has the focus, or had it before the user went to a menu. Edit commands act on it. */
 export const workFocus = shallowRef<HTMLElement>()
 
+/** A field with several lines has its own use for Ctrl with the arrow keys. */
+export const isEditorFocused = (): boolean => Boolean(workFocus.value?.closest('.cm-editor, textarea:not(.xterm *)'))
+
 /** Keeps `workFocus` current until the calling scope is disposed. */
 export function useWorkFocus(): void {
   const isInMenu = (target: EventTarget | null): boolean =>

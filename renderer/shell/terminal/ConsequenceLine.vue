@@ -8,7 +8,7 @@ import { useHints } from '../../shared/stores/hints.ts'
 import { useImages } from '../../shared/stores/images.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useNotice } from '../../shared/stores/notices.ts'
-import { useTerminals } from '../../shared/stores/terminals.ts'
+import { useShells } from '../../shared/stores/shells.ts'
 import { consequenceOf, consequenceText } from './consequence.ts'
 import HintLine from './HintLine.vue'
 
@@ -18,7 +18,7 @@ const hints = useHints()
 const evidence = useEvidence()
 const navigation = useNavigation()
 const images = useImages()
-const terminals = useTerminals()
+const shells = useShells()
 const isGone = ref(false)
 
 const problem = computed(() =>
@@ -34,7 +34,7 @@ const isMissingImage = computed(() => {
 })
 // A finding can take a while, so the line stays for the first command after it has appeared.
 watch(
-  () => terminals.lastLine,
+  () => shells.lastRun,
   () => (isGone.value ||= problem.value !== undefined),
 )
 </script>

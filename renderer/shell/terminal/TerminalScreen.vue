@@ -1,26 +1,21 @@
 <script setup lang="ts">
 import { FitAddon } from '@xterm/addon-fit'
 import { SearchAddon } from '@xterm/addon-search'
-import { Unicode11Addon } from '@xterm/addon-unicode11'
-import { Terminal } from '@xterm/xterm'
 import '@xterm/xterm/css/xterm.css'
 import { nextTick, onBeforeUnmount, onMounted, ref, useTemplateRef, watch } from 'vue'
 import { onResize } from '../../shared/design/on-resize.ts'
 import type { TerminalSession } from '../../../preload/contract/terminal.ts'
 import { onlyWhen, provideCommands } from '../../shared/stores/app-commands.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
-import { isPresenting, presentationScale } from '../../shared/stores/presenting.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
-import { useSettings } from '../../shared/stores/settings.ts'
 import { useShells } from '../../shared/stores/shells.ts'
 import { labelOf, useTerminals } from '../../shared/stores/terminals.ts'
 import { call } from '../../shared/bridge/bridge.ts'
-import { copyText, readClipboard } from '../../shared/design/clipboard.ts'
 import { reviewPasted, takePaste } from '../files/paste.ts'
-import { workFocus } from '../menu/work-focus.ts'
 import { Blocks } from './blocks/blocks.ts'
 import CommandBlocks from './blocks/CommandBlocks.vue'
 import { useConnection } from './connection.ts'
+import { useEditCommands } from './edit-commands.ts'
 import ExplainLine from './explain/ExplainLine.vue'
 import { useTerminalKeys } from './keys.ts'
 import { SpanIndex } from './links/span-index.ts'
@@ -30,46 +25,33 @@ import { MarkedWriter } from './marked-writer.ts'
 import { useFitAnswers } from './room/fit-answers.ts'
 import TerminalMenu from './TerminalMenu.vue'
 import TerminalSearch from './TerminalSearch.vue'
-import { terminalTheme } from './theme.ts'
 import { useWebLinks } from './web-links.ts'
+import { useXterm } from './xterm.ts'
 
 /** Renders one terminal session. */
 const props = defineProps<{ session: TerminalSession; active: boolean }>()
-const settings = useSettings()
 const terminals = useTerminals()
 const host = useTemplateRef('host')
 const searchBox = useTemplateRef('searchBox')
 const searching = ref(false)
-const hasSelection = ref(false)
+/** The keys move through the output's links, so nothing that belongs to the line may cover them. */
+const isAmongLinks = ref(false)
 const { windowsBuild } = props.session
 
-const fontSize = (): number => Math.round(settings.terminalFontSize * (isPresenting.value ? presentationScale : 1))
-
-const terminal = new Terminal({
-  allowProposedApi: true,
-  cursorBlink: false,
-  fontFamily: getComputedStyle(document.documentElement).getPropertyValue('--face-facts') || 'monospace',
-  fontSize: fontSize(),
-  scrollback: 10_000,
-  macOptionIsMeta: settings.all.terminalOptionIsMeta === true,
-  screenReaderMode: settings.all.terminalScreenReader === true,
-  minimumContrastRatio: 4.5,
-  theme: terminalTheme(),
-  ...(windowsBuild ? { windowsPty: { backend: 'conpty', buildNumber: windowsBuild } } : {}),
-})
+const terminal = useXterm(
+  { scrollback: 10_000, ...(windowsBuild ? { windowsPty: { backend: 'conpty', buildNumber: windowsBuild } } : {}) },
+  refit,
+)
 const fit = new FitAddon()
 const search = new SearchAddon()
 terminal.loadAddon(fit)
 terminal.loadAddon(search)
-terminal.loadAddon(new Unicode11Addon())
-terminal.unicode.activeVersion = '11'
 const notResized = reportFailure('The terminal was not resized', 'not-found', 'unsupported')
 
 const writer = new MarkedWriter(terminal)
 const spans = new SpanIndex(terminal, writer)
 const shells = useShells()
 writer.onMoment((moment, isReplay) => shells.take(props.session.id, moment, isReplay))
-onBeforeUnmount(() => shells.prompts.delete(props.session.id))
 const blocks = new Blocks(terminal)
 writer.onMoment((moment) => blocks.take(moment))
 useConnection(terminal, writer, blocks, props.session)
@@ -79,7 +61,6 @@ useFitAnswers(terminal, writer, blocks, props.session.id)
 const isExam = Boolean(useLesson().state?.exam)
 const hasMarks = !isExam && props.session.target.kind === 'node'
 const lastOutput = (): number | undefined => blocks.last.value && blocks.rowsOf(blocks.last.value)?.first
-terminal.onSelectionChange(() => (hasSelection.value = terminal.hasSelection()))
 terminal.buffer.onBufferChange(({ type }) =>
   terminals.fullScreen[type === 'alternate' ? 'add' : 'delete'](props.session.id),
 )
@@ -89,7 +70,7 @@ terminal.onResize(({ cols, rows }) => {
 })
 
 const isAtNodePrompt = (): boolean => shells.emptyPromptMachine(props.session.id) !== undefined
-const paste = (text: string): unknown => (isAtNodePrompt() && reviewPasted(text, true)) || terminal.paste(text)
+useEditCommands(terminal, (text) => (isAtNodePrompt() && reviewPasted(text, true)) || terminal.paste(text))
 watch(
   () => props.active && terminals.pasted,
   (text) => {
@@ -99,23 +80,14 @@ watch(
   },
 )
 
-const clipboardFailed = reportFailure('The clipboard could not be used')
-provideCommands({
-  ...onlyWhen(() => host.value?.contains(workFocus.value ?? null) ?? false, {
-    'edit.copy': {
-      when: () => hasSelection.value,
-      run: () => copyText(terminal.getSelection()).catch(clipboardFailed),
-    },
-    'edit.paste': { run: () => readClipboard('terminal').then(paste, clipboardFailed) },
-    'edit.selectAll': { run: () => terminal.selectAll() },
-  }),
-  ...onlyWhen(() => props.active, {
+provideCommands(
+  onlyWhen(() => props.active, {
     'terminal.find': { run: openSearch },
     'terminal.clear': { run: () => terminal.clear() },
     'terminal.split': { when: () => terminals.canSplit, run: terminals.split },
     'terminal.close': { run: () => terminals.requestClose([props.session.id]) },
   }),
-})
+)
 
 function refit(): void {
   if (host.value && host.value.clientHeight > 20 && host.value.clientWidth > 60) fit.fit()
@@ -146,24 +118,8 @@ onMounted(() => {
 })
 onBeforeUnmount(() => {
   terminals.fullScreen.delete(props.session.id)
-  terminal.dispose()
+  shells.prompts.delete(props.session.id)
 })
-watch(
-  () => settings.theme,
-  () => nextTick(() => (terminal.options.theme = terminalTheme())),
-)
-watch(fontSize, (size) => {
-  terminal.options.fontSize = size
-  refit()
-})
-watch(
-  () => settings.all.terminalScreenReader,
-  (on) => (terminal.options.screenReaderMode = on === true),
-)
-watch(
-  () => settings.all.terminalOptionIsMeta,
-  (on) => (terminal.options.macOptionIsMeta = on === true),
-)
 watch(
   [() => props.active, () => terminals.focusRequests],
   () =>
@@ -188,9 +144,16 @@ watch(
         <div ref="host" class="host" @paste.capture="isAtNodePrompt() && takePaste($event, true)" />
       </div>
     </TerminalMenu>
-    <LineHelp :terminal="terminal" :session-id="session.id" />
-    <TerminalLinks v-if="hasMarks" :terminal="terminal" :spans="spans" :active="active" :last-output="lastOutput" />
-    <ExplainLine :terminal="terminal" :writer="writer" :session-id="session.id" :active="active" />
+    <LineHelp v-if="!isAmongLinks" :terminal="terminal" :session-id="session.id" />
+    <TerminalLinks
+      v-if="hasMarks"
+      :terminal="terminal"
+      :spans="spans"
+      :active="active"
+      :last-output="lastOutput"
+      @visit="isAmongLinks = $event"
+    />
+    <ExplainLine :terminal="terminal" :writer="writer" :session-id="session.id" :active="active && !isAmongLinks" />
     <TerminalSearch v-if="searching" ref="searchBox" :search="search" @close="closeSearch" />
   </div>
 </template>

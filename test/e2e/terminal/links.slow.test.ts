@@ -133,6 +133,22 @@ test('the keyboard goes through the links, speaks their cards, opens one and ret
   await inspector().filter({ hasText: 'broken' }).waitFor()
 })
 
+test('a link in an opened output opens its object, and leaves the keyboard at the prompt', async () => {
+  await page.locator('[data-session] textarea').focus()
+  await page.keyboard.insertText('k get cm old')
+  await page.keyboard.press('Enter')
+  await page.getByRole('button', { name: 'k get cm old: Succeeded' }).last().waitFor()
+  await page.keyboard.press('ControlOrMeta+Shift+ArrowDown')
+  const reader = page.getByRole('dialog', { name: /^Output/ })
+  await reader.getByText('DATA').waitFor()
+  await page.keyboard.press('ControlOrMeta+Shift+ArrowUp')
+  await cardSays('ConfigMap in namespace default')
+  await page.keyboard.press('Enter')
+  await inspector().filter({ hasText: 'ConfigMap' }).waitFor()
+  await reader.waitFor({ state: 'detached' })
+  await page.locator('[data-session] textarea:focus').waitFor({ state: 'attached' })
+})
+
 test('a Deployment is lit in each view, also after a reload, and the click opens it', async () => {
   await enter('k get deploy')
   await page.reload()

@@ -10,8 +10,8 @@ import { onlyWhen, provideCommands } from '../../../shared/stores/app-commands.t
 import { usePlayer } from '../../../shared/stores/player.ts'
 import { isHost, useTerminals } from '../../../shared/stores/terminals.ts'
 import { useToasts } from '../../../shared/stores/toasts.ts'
-import { workFocus } from '../../menu/work-focus.ts'
-import { screenOf } from '../cells/cells.ts'
+import { isEditorFocused } from '../../menu/work-focus.ts'
+import { cellSizeOf } from '../cells/cells.ts'
 import type { SpanIndex } from '../links/span-index.ts'
 import type { MarkedWriter } from '../marked-writer.ts'
 import { dotRow, type Block, type Blocks } from './blocks.ts'
@@ -85,7 +85,7 @@ let counting: ReturnType<typeof setTimeout> | undefined
 
 /** Runs for every key's echo, so it reads no layout, and changes nothing that is the same. */
 function update(): void {
-  rowHeight.value = parseFloat(screenOf(terminal)?.style.height || '0') / terminal.rows
+  rowHeight.value = cellSizeOf(terminal)?.cellHeight ?? 0
   const next = dotsInSight()
   if (keyOf(next) !== keyOf(dots.value)) dots.value = next
   header.value = headers.current()
@@ -106,7 +106,8 @@ function count(): void {
 
 terminal.onRender(update)
 watch([blocks.last, () => blocks.last.value?.state], update)
-useEventListener('focusin', ({ target }) => target === terminal.textarea && (chosen.value = undefined))
+// Keys must not go to a prompt that an opened output covers.
+useEventListener('focusin', ({ target }) => target === terminal.textarea && (chosen.value = opened.value = undefined))
 onScopeDispose(() => {
   clearTimeout(counting)
   moreLines.delete(session.id)
@@ -169,11 +170,7 @@ function onDotKey(event: KeyboardEvent): void {
 
 /** An editor, in the terminal or beside it, has its own use for these keys. */
 const isReachable = (): boolean =>
-  props.active &&
-  terminals.isShown &&
-  !opened.value &&
-  !terminals.fullScreen.has(session.id) &&
-  !workFocus.value?.closest('.cm-editor, textarea:not(.xterm textarea)')
+  props.active && terminals.isShown && !opened.value && !terminals.fullScreen.has(session.id) && !isEditorFocused()
 const hasCommands = (): boolean => blocks.last.value !== undefined
 /** The log is not reactive, so a command that still runs counts before it has printed anything. */
 const hasAnyOutput = (): boolean => blocks.all.value.some(({ isSilent }) => !isSilent)
@@ -207,7 +204,6 @@ watch([() => props.active, () => terminals.focusRequests, () => terminals.isShow
     <PinnedHeader v-if="header" :terminal="terminal" :text="header" :row-height="rowHeight" />
     <OutputReader
       v-if="opened"
-      :source="terminal"
       :blocks="blocks"
       :block="opened"
       @copy="copyOutput(opened)"

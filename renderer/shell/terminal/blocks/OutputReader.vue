@@ -1,28 +1,23 @@
 <script setup lang="ts">
 import { Copy, TextWrap, X } from '@lucide/vue'
 import { FitAddon } from '@xterm/addon-fit'
-import type { Terminal } from '@xterm/xterm'
 import { FocusScope } from 'reka-ui'
-import { computed, nextTick, onBeforeUnmount, ref, shallowRef, useTemplateRef, watch } from 'vue'
+import { computed, onBeforeUnmount, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import { counted } from '../../../../main/text/number.ts'
 import { eventChords, pressesKeyOf } from '../../../shared/design/keys.ts'
 import { onResize } from '../../../shared/design/on-resize.ts'
 import StateMark from '../../../shared/design/StateMark.vue'
-import { copyText } from '../../../shared/design/clipboard.ts'
-import { onlyWhen, provideCommands } from '../../../shared/stores/app-commands.ts'
+import { provideCommands, useAppCommands } from '../../../shared/stores/app-commands.ts'
 import { useNavigation } from '../../../shared/stores/navigation.ts'
-import { reportFailure } from '../../../shared/stores/report-failure.ts'
-import { useSettings } from '../../../shared/stores/settings.ts'
-import { workFocus } from '../../menu/work-focus.ts'
-import type { BufferLine } from '../links/buffer-lines.ts'
+import { useEditCommands } from '../edit-commands.ts'
+import { printedLines, type BufferLine } from '../links/buffer-lines.ts'
 import { SpanIndex } from '../links/span-index.ts'
 import TerminalLinks from '../links/TerminalLinks.vue'
 import { MarkedWriter } from '../marked-writer.ts'
-import { terminalTheme } from '../theme.ts'
 import { useWebLinks } from '../web-links.ts'
+import { useXterm } from '../xterm.ts'
 import type { Block, Blocks } from './blocks.ts'
-import { printedLines } from './lines.ts'
-import { cutNote, hasOverflowed, outputTerminal } from './output.ts'
+import { cutNote, hasOverflowed, outputOptions } from './output.ts'
 import OutputSearch from './OutputSearch.vue'
 import { markOf, statusText } from './status.ts'
 
@@ -30,31 +25,23 @@ import { markOf, statusText } from './status.ts'
  * Shows one command's output from its first line, over the picture and the terminal. It writes the output again in a
  * terminal of its own, so the session keeps its size. `close` goes back to the prompt, and `leave` to another place.
  */
-const props = defineProps<{ source: Terminal; blocks: Blocks; block: Block }>()
+const props = defineProps<{ blocks: Blocks; block: Block }>()
 const emit = defineEmits<{ close: []; leave: []; copy: [] }>()
-const { source, blocks, block } = props
-const settings = useSettings()
+const { blocks, block } = props
+const commands = useAppCommands()
 const navigation = useNavigation()
 const host = useTemplateRef('host')
 const output = useTemplateRef('output')
 const search = useTemplateRef('search')
 const lines = shallowRef<readonly BufferLine[]>([])
 const isCut = ref(false)
-const hasSelection = ref(false)
 /** A table that wraps cannot be read, so it scrolls sideways, until the user chooses. */
 const isTable = ref(false)
 const chosenWrap = ref<boolean>()
 const wraps = computed(() => chosenWrap.value ?? !isTable.value)
 const scrolledPx = ref(0)
 
-const { fontFamily, fontSize, minimumContrastRatio, screenReaderMode } = source.options as Required<Terminal['options']>
-const terminal = outputTerminal({
-  fontFamily,
-  fontSize,
-  minimumContrastRatio,
-  screenReaderMode,
-  theme: terminalTheme(),
-})
+const terminal = useXterm(outputOptions, refit)
 const fit = new FitAddon()
 terminal.loadAddon(fit)
 const writer = new MarkedWriter(terminal)
@@ -62,7 +49,7 @@ const spans = new SpanIndex(terminal, writer)
 writer.onRun((run) => (isTable.value ||= run.some(({ meaning }) => meaning.type === 'column')))
 useWebLinks(terminal)
 terminal.attachCustomKeyEventHandler(() => false)
-terminal.onSelectionChange(() => (hasSelection.value = terminal.hasSelection()))
+useEditCommands(terminal)
 
 const hideCursor = '\x1b[?25l'
 /** A command that still runs is read again this often. */
@@ -117,27 +104,17 @@ onResize(
     write()
   },
 )
-onBeforeUnmount(() => {
-  isClosed = true
-  terminal.dispose()
+onBeforeUnmount(() => (isClosed = true))
+// What the user asks for must not open behind the output. A link leaves the keyboard at the prompt, as it does there.
+navigation.$onAction(({ name }) => {
+  if (name === 'selectObject' && document.activeElement === terminal.textarea) emit('close')
+  else if (['go', 'open', 'selectObject', 'selectProcess'].includes(name)) emit('leave')
 })
-watch(
-  () => settings.theme,
-  () => nextTick(() => (terminal.options.theme = terminalTheme())),
-)
-// What the user asks for must not open behind the output.
-navigation.$onAction(({ name }) => ['go', 'open', 'selectObject', 'selectProcess'].includes(name) && emit('leave'))
 
-const copySelection = (): unknown =>
-  copyText(terminal.getSelection()).catch(reportFailure('The clipboard could not be used'))
 provideCommands({
   'terminal.find': { run: () => search.value?.focus() },
   'terminal.output': { run: () => emit('close') },
   'terminal.copyOutput': { run: () => emit('copy') },
-  ...onlyWhen(() => workFocus.value === terminal.textarea, {
-    'edit.copy': { when: () => hasSelection.value, run: copySelection },
-    'edit.selectAll': { run: () => terminal.selectAll() },
-  }),
 })
 
 /** These work in the search field too, which has the focus at first. */
@@ -169,8 +146,8 @@ function onKey(event: KeyboardEvent): void {
   const isInOutput = event.target === terminal.textarea
   const chords = eventChords(event)
   const act =
-    isInOutput && hasSelection.value && pressesKeyOf('edit.copy', event)
-      ? copySelection
+    isInOutput && terminal.hasSelection() && pressesKeyOf('edit.copy', event)
+      ? () => commands.run('edit.copy')
       : chords.map((chord) => (isInOutput ? outputKeys : keys)[chord]).find(Boolean)
   if (act) {
     event.preventDefault()

@@ -4,7 +4,7 @@ import type { Terminal } from '@xterm/xterm'
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
 import { countText } from '../../../../main/text/number.ts'
 import { cellsOf, type BufferLine } from '../links/buffer-lines.ts'
-import { screenOf } from '../cells/cells.ts'
+import { partsInSight, screenOf } from '../cells/cells.ts'
 import { findMatches } from './output-search.ts'
 
 /** Searches an opened output. xterm.js's own search stops counting at 1,000, and decorates matches out of sight too. */
@@ -29,13 +29,12 @@ const boxes = computed(() => {
   const found = []
   for (let at = from; (matches.value[at]?.line.firstRow ?? Infinity) < top.value + rows; at++) {
     const match = matches.value[at]!
-    const { start, end } = cellsOf(terminal.buffer.normal, match.line, match.at, query.value.length)
-    for (let y = Math.max(start.y, top.value + 1); y <= Math.min(end.y, top.value + rows); y++) {
-      const [left, right] = [y === start.y ? start.x - 1 : 0, y === end.y ? end.x : cols]
+    const range = cellsOf(terminal.buffer.normal, match.line, match.at, query.value.length)
+    for (const { row, left, right } of partsInSight(terminal, range)) {
       const style = {
         left: percent(left, cols),
         width: percent(right - left, cols),
-        top: percent(y - 1 - top.value, rows),
+        top: percent(row, rows),
         height: percent(1, rows),
       }
       found.push({ style, isCurrent: at === index.value })

@@ -1,28 +1,20 @@
 <script setup lang="ts">
+import { useEventListener } from '@vueuse/core'
 import type { Terminal } from '@xterm/xterm'
-import { computed, onScopeDispose, ref } from 'vue'
-import { gridOf } from '../cells/cells.ts'
+import { computed, ref } from 'vue'
+import { gridOf, typeOf } from '../cells/cells.ts'
 
 /** Keeps a table's header in the top row. It gives way to the pointer, so that the row below it can be used. */
 const props = defineProps<{ terminal: Terminal; text: string; rowHeight: number }>()
 const isPointed = ref(false)
 
 /** The columns of a header must stand over those of its table. */
-const style = computed(() => ({
-  lineHeight: `${props.rowHeight}px`,
-  letterSpacing: props.terminal.element?.querySelector<HTMLElement>('.xterm-rows')?.style.letterSpacing,
-  fontSize: `${props.terminal.options.fontSize}px`,
-}))
+const style = computed(() => typeOf(props.terminal, props.rowHeight))
 
-const listening = new AbortController()
-const options = { signal: listening.signal }
-props.terminal.element?.addEventListener(
-  'mousemove',
-  ({ clientY }) => (isPointed.value = clientY < (gridOf(props.terminal)?.top ?? 0) + props.rowHeight),
-  options,
-)
-props.terminal.element?.addEventListener('mouseleave', () => (isPointed.value = false), options)
-onScopeDispose(() => listening.abort())
+useEventListener(props.terminal.element, 'mousemove', ({ clientY }: MouseEvent) => {
+  isPointed.value = clientY < (gridOf(props.terminal)?.top ?? 0) + props.rowHeight
+})
+useEventListener(props.terminal.element, 'mouseleave', () => (isPointed.value = false))
 </script>
 
 <template>

@@ -2,8 +2,7 @@ import type { IBuffer, IMarker, Terminal } from '@xterm/xterm'
 import { computed, shallowReactive, shallowRef } from 'vue'
 import { isSpan } from '../../../../main/text/marked-output.ts'
 import type { MarkedOutput, Moment } from '../../../../preload/contract/terminal-marks.ts'
-import { cursorRow, lineAt } from '../links/buffer-lines.ts'
-import { linesOf } from './lines.ts'
+import { cursorRow, firstRowOf, lastRowOf, lineAt, linesOf } from '../links/buffer-lines.ts'
 import { OutputLog } from './output-log.ts'
 
 /** `ended` is a command whose shell went away before it gave a status, such as `exit`. */
@@ -134,12 +133,12 @@ export class Blocks {
     const line = rowOf(block.line)
     if (block.isSilent) {
       if (line === undefined) return undefined
-      const last = lineAt(this.#buffer, line).lastRow
+      const last = lastRowOf(this.#buffer, line)
       return { top: line, first: last + 1, last }
     }
     const lastLine = rowOf(block.lastOutput)
     if (lastLine === undefined && block.state !== 'running') return undefined
-    const last = lastLine === undefined ? this.#lastWritten() : lineAt(this.#buffer, lastLine).lastRow
+    const last = lastLine === undefined ? this.#lastWritten() : lastRowOf(this.#buffer, lastLine)
     const first = block === this.#cleared ? this.#buffer.baseY : (rowOf(block.firstOutput) ?? 0)
     return { top: line ?? first, first, last }
   }
@@ -151,7 +150,7 @@ export class Blocks {
 
   /** The innermost command whose line or output is in a row. */
   at(row: number): Block | undefined {
-    const { firstRow } = lineAt(this.#buffer, row)
+    const firstRow = firstRowOf(this.#buffer, row)
     return (
       this.all.value.findLast((block) => rowOf(block.line) === firstRow) ??
       this.all.value.findLast((block) => {
@@ -182,7 +181,7 @@ export class Blocks {
     this.#belowTyped = undefined
     if (isContinued) return
     this.#typed?.dispose()
-    this.#typed = this.#mark(lineAt(this.#buffer, cursorRow(this.#buffer)).firstRow)
+    this.#typed = this.#mark(firstRowOf(this.#buffer, cursorRow(this.#buffer)))
   }
 
   /** Finds the row in which a command was typed, and moves on to the next command of a paste. */
@@ -199,7 +198,7 @@ export class Blocks {
       const at = typedAt(line.text, text)
       if (at < 0) continue
       let next = line.firstRow
-      for (let count = typed.length; count > 0; count--) next = lineAt(buffer, next).lastRow + 1
+      for (let count = typed.length; count > 0; count--) next = lastRowOf(buffer, next) + 1
       this.#typed?.dispose()
       this.#typed = this.#mark(Math.min(next, below))
       // `!!` is printed again, expanded, below the line that the user typed.
@@ -248,7 +247,7 @@ export class Blocks {
     block.to = this.#offset
     block.isSilent = block.from === block.to || last < (rowOf(block.firstOutput) ?? 0)
     if (block.isSilent) block.firstOutput?.dispose()
-    else block.lastOutput = this.#mark(lineAt(this.#buffer, last).firstRow)
+    else block.lastOutput = this.#mark(firstRowOf(this.#buffer, last))
     if (status !== undefined) block.status = status
     block.state = status === undefined ? 'ended' : (statesByStatus[status] ?? this.#failureOf(block))
   }
@@ -280,6 +279,6 @@ export class Blocks {
     this.#cleared = undefined
     block.line?.dispose()
     block.firstOutput?.dispose()
-    block.firstOutput = this.#mark(lineAt(this.#buffer, Math.max(0, row)).firstRow)
+    block.firstOutput = this.#mark(firstRowOf(this.#buffer, Math.max(0, row)))
   }
 }

@@ -1,7 +1,7 @@
-import { Unicode11Addon } from '@xterm/addon-unicode11'
-import { Terminal, type ITerminalInitOnlyOptions, type ITerminalOptions } from '@xterm/xterm'
+import type { ITerminalInitOnlyOptions, Terminal } from '@xterm/xterm'
+import { printedLines } from '../links/buffer-lines.ts'
+import { createXterm, type XtermOptions } from '../xterm.ts'
 import type { Block, Blocks } from './blocks.ts'
-import { printedLines } from './lines.ts'
 
 /** A row takes 12 bytes for each column, while its output is open. */
 const outputRowsMax = 50_000
@@ -10,13 +10,8 @@ const colours = /\p{Cc}(?<![\t\r\n])\[[\d;:]*m/gu
 
 export const cutNote = 'The start of this output is no longer kept.'
 
-/** Creates a terminal in which one command's output is written again. */
-export function outputTerminal(options: ITerminalOptions & ITerminalInitOnlyOptions): Terminal {
-  const terminal = new Terminal({ ...options, allowProposedApi: true, disableStdin: true, scrollback: outputRowsMax })
-  terminal.loadAddon(new Unicode11Addon())
-  terminal.unicode.activeVersion = '11'
-  return terminal
-}
+/** For a terminal in which one command's output is written again. */
+export const outputOptions: XtermOptions = { disableStdin: true, scrollback: outputRowsMax }
 
 export const hasOverflowed = (terminal: Terminal): boolean => terminal.buffer.normal.baseY >= outputRowsMax
 
@@ -42,7 +37,7 @@ export async function outputText(
   if (!/[^\P{Cc}\t\n]/u.test(plain)) return { text: plain.replace(/\n$/, ''), isCut }
 
   // The program moved the cursor, as a progress bar does, so only a terminal knows what remains.
-  const terminal = outputTerminal(size)
+  const terminal = createXterm({ ...size, ...outputOptions })
   await new Promise<void>((resolve) => terminal.write(printed, resolve))
   const lines = printedLines(terminal.buffer.normal)
   const result = { text: lines.map(({ text }) => text).join('\n'), isCut: isCut || hasOverflowed(terminal) }

@@ -1,6 +1,6 @@
 export type Side = 'below' | 'above'
 
-interface Size {
+export interface Size {
   readonly width: number
   readonly height: number
 }
@@ -13,7 +13,7 @@ export type Placement = { readonly left: number; readonly maxHeight: number } & 
 /** Between a card and its rows. */
 const gap = 4
 /** Between a card and the window's edge. */
-const margin = 8
+export const margin = 8
 
 /**
  * Places a card by some rows, inside the window and never over those rows. It goes to the `preferred` side if it fits

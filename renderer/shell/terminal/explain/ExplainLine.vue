@@ -12,6 +12,8 @@ const props = defineProps<{ terminal: Terminal; writer: MarkedWriter; sessionId:
 const LineCard = defineAsyncComponent(() => import('./LineCard.vue'))
 const shells = useShells()
 const emptyLine: EditedLine = { type: 'line', text: '', cursor: 0 }
+/** Ctrl+G. Esc could be taken for the start of another key. */
+const closeList = '\x07'
 
 const isOpen = ref(false)
 const announcement = ref('')
@@ -32,7 +34,8 @@ props.writer.onMoment((moment) => {
 })
 
 function toggle(): void {
-  isOpen.value = !isOpen.value
+  isOpen.value = !isShown.value
+  if (line.value.list) props.terminal.input(closeList)
   props.terminal.scrollToBottom()
   props.terminal.focus()
 }
@@ -43,12 +46,20 @@ watch(isOpen, () => (announcement.value = ''))
 props.terminal.onData((keys) => {
   if (isShown.value && (keys === '\r' || keys === '\x03')) isOpen.value = false
 })
+const isOwn = ({ target }: Event): boolean =>
+  target instanceof Element && Boolean(props.terminal.element?.contains(target) || target.closest('.cell-card'))
+// The card would cover whatever the user has turned to.
+useEventListener(
+  () => (isOpen.value ? window : undefined),
+  ['focusin', 'pointerdown'],
+  (event) => (isOpen.value &&= isOwn(event)),
+  { capture: true },
+)
 useEventListener(
   () => (isShown.value ? window : undefined),
   'keydown',
   (event: KeyboardEvent) => {
-    if (event.key !== 'Escape' || !(event.target instanceof Element && event.target.closest('.xterm, .line-card')))
-      return
+    if (event.key !== 'Escape' || !isOwn(event)) return
     // The shell would read it as the start of a key such as Alt+B.
     event.preventDefault()
     event.stopPropagation()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Terminal } from '@xterm/xterm'
 import { onScopeDispose, shallowRef, watch, type CSSProperties } from 'vue'
-import { gridOf, screenOf } from '../cells/cells.ts'
+import { cellSizeOf, screenOf, typeOf } from '../cells/cells.ts'
 import { suggestionRows } from './suggestion-rows.ts'
 
 /** Draws a suggestion over the empty cells after the cursor. It is not in the terminal's buffer, so no copy has it. */
@@ -13,7 +13,7 @@ function draw(): void {
   const { terminal, typed, text } = props
   const { cursorX, cursorY, baseY, viewportY } = terminal.buffer.active
   const row = baseY + cursorY - viewportY
-  const grid = gridOf(terminal)
+  const grid = cellSizeOf(terminal)
   // A background job's output may have carried the cursor away from the line.
   const beforeCursor = terminal.buffer.active.getLine(baseY + cursorY)?.translateToString(false, 0, cursorX) ?? ''
   if (!grid || row >= terminal.rows || !beforeCursor.endsWith(typed.slice(-1))) return void (drawn.value = undefined)
@@ -21,9 +21,7 @@ function draw(): void {
     rows: suggestionRows(text, cursorX, terminal.cols, terminal.rows - row),
     style: {
       top: `${row * grid.cellHeight}px`,
-      lineHeight: `${grid.cellHeight}px`,
-      fontSize: `${terminal.options.fontSize}px`,
-      letterSpacing: screen?.querySelector<HTMLElement>('.xterm-rows')?.style.letterSpacing,
+      ...typeOf(terminal, grid.cellHeight),
       '--start': `${cursorX * grid.cellWidth}px`,
       '--cursor-width': `${grid.cellWidth}px`,
     },

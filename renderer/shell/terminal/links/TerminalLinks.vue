@@ -3,7 +3,7 @@ import type { Terminal } from '@xterm/xterm'
 import { computed, defineAsyncComponent, onScopeDispose, ref, watch, type CSSProperties } from 'vue'
 import { provideCommands } from '../../../shared/stores/app-commands.ts'
 import { useToasts } from '../../../shared/stores/toasts.ts'
-import { workFocus } from '../../menu/work-focus.ts'
+import { isEditorFocused } from '../../menu/work-focus.ts'
 import { boxesOf, type Box } from './link-boxes.ts'
 import { openObject } from './open-object.ts'
 import { firstLink, type ScreenLink } from './screen-links.ts'
@@ -20,19 +20,22 @@ const props = defineProps<{
   /** The first row of the last output. */
   lastOutput?: () => number | undefined
 }>()
-const emit = defineEmits<{ open: [] }>()
+/** `visit` tells when the keyboard enters and leaves the links. */
+const emit = defineEmits<{ visit: [isVisiting: boolean] }>()
 const LinkCard = defineAsyncComponent(() => import('./LinkCard.vue'))
 const { terminal, spans } = props
 const toasts = useToasts()
 
 function open({ meaning }: ScreenLink): void {
-  if (meaning.type !== 'object') return
-  emit('open')
-  void openObject(meaning)
+  if (meaning.type === 'object') void openObject(meaning)
 }
 const pointed = usePointedLink(terminal, spans, open)
 const { link: focused, focus } = useFocusedLink(terminal, spans, open)
 const link = computed(() => focused.value ?? pointed.value)
+watch(
+  () => focused.value !== undefined,
+  (isVisiting) => emit('visit', isVisiting),
+)
 
 function enter(): void {
   const { viewportY } = terminal.buffer.normal
@@ -45,8 +48,7 @@ function enter(): void {
 const isFullScreen = ref(terminal.buffer.active.type === 'alternate')
 provideCommands({
   'terminal.links': {
-    // In an editor, these keys select text.
-    when: () => props.active && !isFullScreen.value && !workFocus.value?.matches('.cm-content, textarea:not(.xterm *)'),
+    when: () => props.active && !isFullScreen.value && !isEditorFocused(),
     run: enter,
   },
 })

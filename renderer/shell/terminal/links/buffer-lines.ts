@@ -12,16 +12,37 @@ export function firstRowOf(buffer: IBuffer, row: number): number {
   return row
 }
 
+export function lastRowOf(buffer: IBuffer, row: number): number {
+  while (row + 1 < buffer.length && buffer.getLine(row + 1)?.isWrapped) row++
+  return row
+}
+
 /** Leaves out the cell that stays empty when a wide character wraps, but keeps printed spaces. */
 const rowText = (buffer: IBuffer, row: number, end?: number): string =>
   buffer.getLine(row)?.translateToString(true, 0, end) ?? ''
 
 export function lineAt(buffer: IBuffer, row: number): BufferLine {
   const firstRow = firstRowOf(buffer, row)
-  let lastRow = firstRow
-  let text = rowText(buffer, firstRow)
-  while (lastRow + 1 < buffer.length && buffer.getLine(lastRow + 1)?.isWrapped) text += rowText(buffer, ++lastRow)
+  const lastRow = lastRowOf(buffer, firstRow)
+  let text = ''
+  for (let each = firstRow; each <= lastRow; each++) text += rowText(buffer, each)
   return { firstRow, lastRow, text }
+}
+
+/** The lines from the one in row `from` to the last one that starts above row `to`. */
+export function* linesOf(buffer: IBuffer, from: number, to: number): Generator<BufferLine> {
+  for (let row = from; row < to;) {
+    const line = lineAt(buffer, row)
+    yield line
+    row = line.lastRow + 1
+  }
+}
+
+/** Every line of a buffer, down to the last one that has text. */
+export function printedLines(buffer: IBuffer): BufferLine[] {
+  const lines = [...linesOf(buffer, 0, buffer.length)]
+  lines.length = lines.findLastIndex(({ text }) => text !== '') + 1
+  return lines
 }
 
 /** Counts the lines from the one in row `from` to the one in row `to`. Upwards, the count is negative. */

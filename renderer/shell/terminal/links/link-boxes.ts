@@ -1,6 +1,6 @@
-import type { IBufferRange, Terminal } from '@xterm/xterm'
-import { gridOf } from '../cells/cells.ts'
-import { placeCard } from '../cells/placement.ts'
+import type { Terminal } from '@xterm/xterm'
+import { gridOf, partsInSight } from '../cells/cells.ts'
+import { margin, placeCard, type Size } from '../cells/placement.ts'
 import { cellsOf } from './buffer-lines.ts'
 import { linksOf, rangeOf, type ScreenLink } from './screen-links.ts'
 import type { MarkedLine, SpanIndex } from './span-index.ts'
@@ -33,19 +33,13 @@ export function boxesOf(terminal: Terminal, spans: SpanIndex, link: ScreenLink):
   const buffer = terminal.buffer.normal
   const x = (column: number): number => grid.left + column * grid.cellWidth
   const y = (row: number): number => grid.top + (row - buffer.viewportY) * grid.cellHeight
-  const boxes = ({ start, end }: IBufferRange): Box[] =>
-    Array.from({ length: end.y - start.y + 1 }, (_, index) => start.y + index)
-      .filter((row) => row > buffer.viewportY && row <= buffer.viewportY + terminal.rows)
-      .map((row) => ({
-        left: x(row === start.y ? start.x - 1 : 0),
-        right: x(row === end.y ? end.x : terminal.cols),
-        top: y(row - 1),
-        bottom: y(row),
-      }))
   const rightOf = (line: MarkedLine): number =>
     x(line.lastRow > line.firstRow ? terminal.cols : cellsOf(buffer, line, 0, line.text.trimEnd().length).end.x)
 
-  const own = boxes(rangeOf(terminal, link))
+  const own = partsInSight(terminal, rangeOf(terminal, link)).map(({ row, left, right }): Box => {
+    const top = grid.top + row * grid.cellHeight
+    return { left: x(left), right: x(right), top, bottom: top + grid.cellHeight }
+  })
   if (!own[0]) return undefined
   const { firstRow, lastRow } = link.line
   const near = spans
@@ -62,13 +56,7 @@ export function boxesOf(terminal: Terminal, spans: SpanIndex, link: ScreenLink):
   }
 }
 
-interface Size {
-  readonly width: number
-  readonly height: number
-}
-
 const gap = 24
-const margin = 8
 
 /** Places a card beside the table, or else beside the line, or else under or over the line. */
 export function placeBeside(

@@ -11,8 +11,8 @@ export interface FocusedLink {
   readonly focus: (link: ScreenLink) => void
 }
 
-/** A table's pinned header may cover the top of the screen. */
-export const coveredRows = 2
+/** A table's pinned header may cover the top row. */
+export const coveredRows = 1
 
 /** Lets the keys move from link to link. The terminal keeps the focus, so any other key just reaches its shell. */
 export function useFocusedLink(terminal: Terminal, spans: SpanIndex, open: (link: ScreenLink) => void): FocusedLink {
