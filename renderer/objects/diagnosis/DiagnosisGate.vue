@@ -2,7 +2,7 @@
 import { EyeOff } from '@lucide/vue'
 import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
 
-/** Says that a lesson hides the diagnosis, in place of the slot. Otherwise it shows only the slot. */
+/** Says that a lesson hides the diagnosis, in place of the slot. The slot `hidden` can say it more briefly. */
 const visibility = useDiagnosisVisibility()
 
 function reveal(event: Event): void {
@@ -14,6 +14,7 @@ function reveal(event: Event): void {
 
 <template>
   <slot v-if="visibility.visible" />
+  <slot v-else-if="$slots['hidden']" name="hidden" />
   <p v-else class="notice second">
     <EyeOff :size="14" aria-hidden="true" />
     <template v-if="visibility.awaitsPrediction">Diagnosis is hidden until you have made your prediction.</template>

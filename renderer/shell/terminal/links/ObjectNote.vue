@@ -9,6 +9,7 @@ import type { MarkedObject } from '../../../../preload/contract/terminal-marks.t
 import { isPodOf } from '../../../map/canvas/selected-pods.ts'
 import CauseText from '../../../objects/diagnosis/CauseText.vue'
 import { useChangeSearches } from '../../../objects/diagnosis/change-searches.ts'
+import DiagnosisGate from '../../../objects/diagnosis/DiagnosisGate.vue'
 import { useObjectFinding } from '../../../objects/diagnosis/use-object-finding.ts'
 import { usePath } from '../../../shared/api/collection.ts'
 import { resourcePath, useDiscovery } from '../../../shared/api/discovery.ts'
@@ -71,7 +72,12 @@ onScopeDispose(() => lightObjects([]))
 <template>
   <p>
     <StateMark v-if="health" class="state" :mark="health.mark" :size="11" /><b><CauseText :text="`${title}.`" /></b
-    >{{ ' ' }}<CauseText :text="state" />
+    >{{ ' ' }}<CauseText v-if="!object" :text="state" />
+    <!-- An object's own status can name the cause too, such as a paused rollout. -->
+    <DiagnosisGate v-else>
+      <CauseText :text="state" />
+      <template #hidden>Diagnosis is hidden for this task.</template>
+    </DiagnosisGate>
   </p>
   <p v-if="object && isReplaced(printed, object)">{{ replacedText(printed) }}</p>
   <p v-if="definition" class="second">{{ definition }}</p>

@@ -71,7 +71,7 @@ test('a failing pod is lit and shows its finding, unless a lesson hides it', asy
   expect(element.hasAttribute('data-lit-object')).toBe(true)
   useDiagnosisVisibility().setMode('on-request')
   await nextTick()
-  expect(view.text()).toContain('Pod on')
+  expect(view.text()).toMatch(/^Pod on \S+\.\s+Diagnosis is hidden for this task\.\s*Enter opens it\.$/)
   expect(view.text()).not.toContain(image.split(':')[0])
 })
 
