@@ -131,6 +131,36 @@ describe.runIf(chromiumPath)('the lab in a page', { timeout: 400_000 }, () => {
     )
   })
 
+  test('the terminal has colours, links, Tab’s list and the card that explains a line, in both themes', async () => {
+    const colourOf = (word) =>
+      page
+        .locator('.xterm-rows span', { hasText: word })
+        .last()
+        .evaluate((span) => getComputedStyle(span).color)
+    await phase('lesson.state', 'ready')
+    await run('kubectl rollout status deployment web; clear; kubectl get pods')
+    for (const colorScheme of ['light', 'dark']) {
+      const picture = (name) => page.screenshot({ path: `test-results/site/terminal-${name}-${colorScheme}.png` })
+      await page.emulateMedia({ colorScheme })
+      await page.locator(`html[data-theme=${colorScheme}]`).waitFor()
+      expect(await colourOf('Running')).not.toBe(await colourOf('web-'))
+      await page.keyboard.press('ControlOrMeta+Shift+ArrowUp')
+      await page.locator('.link-card', { hasText: 'Pod on' }).waitFor()
+      await page.locator('main [data-lit-object]').first().waitFor()
+      await picture('link')
+      await page.keyboard.type('kubectl scale deployment web --')
+      await page.keyboard.press('Tab')
+      await page.getByRole('option', { name: /--replicas/ }).waitFor()
+      await picture('list')
+      await page.keyboard.type('replicas=3')
+      await page.keyboard.press('ControlOrMeta+Shift+E')
+      await page.getByRole('region', { name: 'The line, explained' }).getByText('--replicas=3').waitFor()
+      await picture('card')
+      await page.keyboard.press('Escape')
+      await page.keyboard.press('Control+u')
+    }
+  })
+
   test('a restarted lesson comes back, and so does a branch that was open when the page closed', async () => {
     const entries = async () => (await bridge.call('trash.list', null)).entries
     await phase('lesson.state', 'ready')
