@@ -5,11 +5,13 @@ import { computed, defineAsyncComponent, ref, shallowRef, watch } from 'vue'
 import type { EditedLine } from '../../../../preload/contract/terminal-marks.ts'
 import { provideCommands } from '../../../shared/stores/app-commands.ts'
 import { useShells } from '../../../shared/stores/shells.ts'
+import { useTerminals } from '../../../shared/stores/terminals.ts'
 import type { MarkedWriter } from '../marked-writer.ts'
 
 /** Opens and closes the card that explains the typed line. A terminal without marks, as in an exam, has no prompt. */
 const props = defineProps<{ terminal: Terminal; writer: MarkedWriter; sessionId: string; active: boolean }>()
 const LineCard = defineAsyncComponent(() => import('./LineCard.vue'))
+const terminals = useTerminals()
 const shells = useShells()
 const emptyLine: EditedLine = { type: 'line', text: '', cursor: 0 }
 /** Ctrl+G. Esc could be taken for the start of another key. */
@@ -20,7 +22,7 @@ const announcement = ref('')
 const shell = ref('')
 /** The first row of a command, which is above the edited line if the command is continued. */
 const start = shallowRef<IMarker>()
-const prompt = computed(() => (props.active ? shells.prompts.get(props.sessionId) : undefined))
+const prompt = computed(() => (props.active && terminals.isShown ? shells.prompts.get(props.sessionId) : undefined))
 const line = computed(() => prompt.value?.line ?? emptyLine)
 /** Tab's list stands in the same place, and has its own use for Esc and Enter. */
 const isShown = computed(() => isOpen.value && !line.value.list)

@@ -6,6 +6,7 @@ import { selects } from '../../../../main/explain/objects/workloads.ts'
 import { code } from '../../../../main/text/marked-text.ts'
 import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import type { MarkedObject } from '../../../../preload/contract/terminal-marks.ts'
+import { tense } from '../../../dashboards/picture/tense.ts'
 import { isPodOf } from '../../../map/canvas/selected-pods.ts'
 import CauseText from '../../../objects/diagnosis/CauseText.vue'
 import { useChangeSearches } from '../../../objects/diagnosis/change-searches.ts'
@@ -41,17 +42,24 @@ const isGone = computed(() => !object.value && found.state.value === 'live')
 const finding = useObjectFinding(() => object.value)
 const health = computed(() => object.value && cluster.health(object.value))
 
+/** A story or the timeline can show a moment before the output was printed. */
+const pastMoment = 'at the moment that the picture shows'
 const title = computed(() => {
   const { kind, namespace } = props.printed
   const node = kind === 'Pod' && (object.value?.spec as PodSpec | undefined)?.nodeName
   return node ? `${kind} on ${code(node)}` : namespace ? `${kind} in namespace ${code(namespace)}` : kind
 })
 const state = computed(() => {
-  if (isGone.value) return `It ${goneText(props.printed)}.`
+  if (isGone.value) return tense(`It ${goneText(props.printed)}.`, `It did not exist ${pastMoment}.`)
   if (finding.value) return [searches.proven(finding.value.diagnosis).cause, finding.value.effect].join(' ').trim()
   if (found.error.value) return 'The API server does not say how it is doing.'
   return health.value?.sentence ? capitalized(health.value.sentence).replace(/\.?$/, '.') : ''
 })
+const remark = computed(
+  () =>
+    object.value &&
+    tense(isReplaced(props.printed, object.value) && replacedText(props.printed), `This is its state ${pastMoment}.`),
+)
 const definition = computed(() =>
   object.value && !finding.value && props.printed.kind !== 'Pod' ? glossaryMeaning(props.printed.kind) : undefined,
 )
@@ -79,9 +87,9 @@ onScopeDispose(() => lightObjects([]))
       <template #hidden>Diagnosis is hidden for this task.</template>
     </DiagnosisGate>
   </p>
-  <p v-if="object && isReplaced(printed, object)">{{ replacedText(printed) }}</p>
+  <p v-if="remark">{{ remark }}</p>
   <p v-if="definition" class="second">{{ definition }}</p>
-  <p v-if="!isGone" class="second">{{ opensWith }} opens it.</p>
+  <p v-if="tense(!isGone, true)" class="second">{{ opensWith }} opens it.</p>
 </template>
 
 <style scoped>

@@ -2,6 +2,7 @@
 import type { Terminal } from '@xterm/xterm'
 import { computed, defineAsyncComponent, onScopeDispose, ref, watch, type CSSProperties } from 'vue'
 import { provideCommands } from '../../../shared/stores/app-commands.ts'
+import { useTerminals } from '../../../shared/stores/terminals.ts'
 import { useToasts } from '../../../shared/stores/toasts.ts'
 import { isEditorFocused } from '../../menu/work-focus.ts'
 import { boxesOf, type Box } from './link-boxes.ts'
@@ -24,6 +25,7 @@ const props = defineProps<{
 const emit = defineEmits<{ visit: [isVisiting: boolean] }>()
 const LinkCard = defineAsyncComponent(() => import('./LinkCard.vue'))
 const { terminal, spans } = props
+const terminals = useTerminals()
 const toasts = useToasts()
 
 function open({ meaning }: ScreenLink): void {
@@ -48,7 +50,7 @@ function enter(): void {
 const isFullScreen = ref(terminal.buffer.active.type === 'alternate')
 provideCommands({
   'terminal.links': {
-    when: () => props.active && !isFullScreen.value && !isEditorFocused(),
+    when: () => props.active && terminals.isShown && !isFullScreen.value && !isEditorFocused(),
     run: enter,
   },
 })

@@ -1,11 +1,13 @@
 import { Terminal } from '@xterm/xterm'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { h, nextTick, withDirectives } from 'vue'
 import { referenceTo } from '../../../../main/explain/objects/object.ts'
 import type { Mark, MarkedObject } from '../../../../preload/contract/terminal-marks.ts'
+import { viewAt } from '../../../shared/bridge/past.ts'
 import { vDraws } from '../../../shared/design/v-draws.ts'
 import { useCluster } from '../../../shared/stores/cluster.ts'
 import { useDiagnosisVisibility } from '../../../shared/stores/diagnosis-visibility.ts'
+import { useTime } from '../../../shared/stores/time.ts'
 import { show, withLab } from '../../../testing/mount.ts'
 import { MarkedWriter } from '../marked-writer.ts'
 import { placeBeside } from './link-boxes.ts'
@@ -73,6 +75,14 @@ test('a failing pod is lit and shows its finding, unless a lesson hides it', asy
   await nextTick()
   expect(view.text()).toMatch(/^Pod on \S+\.\s+Diagnosis is hidden for this task\.\s*Enter opens it\.$/)
   expect(view.text()).not.toContain(image.split(':')[0])
+})
+
+test('while the picture shows the past, a newer object is not said to be gone', async () => {
+  const { text } = await failingPod({ name: 'newer' })
+  await text().toContain('It no longer exists.')
+  viewAt(useTime().now - 1)
+  onTestFinished(() => viewAt(undefined))
+  await text().toMatch(/It did not exist at the moment that the picture shows\.\s*Enter opens it/)
 })
 
 test.each([
