@@ -1,7 +1,7 @@
 /** Offers the keys of a chart's values for `--set`. */
 import type { Choices } from '../../api/machinery/flags/candidate.ts'
 import { isMap } from '../../api/machinery/go-template/values.ts'
-import { after, noChoices, opening, splitAfter } from '../common/completion/choices.ts'
+import { after, maskedValue, noChoices, opening, splitAfter } from '../common/completion/choices.ts'
 import type { Helm } from './helm.ts'
 import { builtInUrl } from './repository/built-in.ts'
 import { locateChart } from './repository/locate.ts'
@@ -26,7 +26,10 @@ export async function valueKeyChoices(helm: Helm, word: string): Promise<Choices
   const candidates = Object.entries(isMap(parent) ? parent : {}).map(([name, value]) =>
     isMap(value)
       ? opening(`${name}.`, Object.keys(value).join(', '))
-      : opening(`${name}=`, `The default is ${JSON.stringify(value)}`),
+      : opening(
+          `${name}=`,
+          `The default is ${JSON.stringify(typeof value === 'string' ? maskedValue(name, value) : value)}`,
+        ),
   )
   return after(earlier + parents, { candidates })
 }

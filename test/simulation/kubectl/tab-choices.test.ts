@@ -136,6 +136,33 @@ test.each([
   ['kubectl explain widget.col', 'Its paint'],
 ])('%s⇥ says %s', async (line, description) => expect((await listed(line))[0]?.description).toBe(description))
 
+test('no list shows a secret', async () => {
+  const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'a' }, data: { pin: btoa('hunter2-x9') } }
+  const { code, err } = await run(`set -e; echo '${JSON.stringify(secret)}' | kubectl apply -f -
+    kubectl create deployment db --image=nginx:1.27 --replicas=0; kubectl set env deploy/db DB_PASSWORD=hunter2-x9 A=b
+    kubectl annotate deploy/db url=https://me:hunter2-x9@db
+    helm create own; echo '{password: hunter2-x9, size: 1}' > own/values.yaml`)
+  expect(code, err).toBe(0)
+  const terminal = new TestTerminal(lab, { machine: 'controlplane', takesMarks: true })
+  await terminal.type("alias kt='kubectl --token hunter2-x9'; alias ktwo=ls\r")
+  terminal.marks.length = 0
+  for (const line of [
+    'kubectl annotate secret a ',
+    'kubectl annotate deploy db ',
+    'kubectl get secrets --field-selector data.pin=',
+    'kubectl get deploy db --field-selector spec.template.spec.containers.env.value=',
+    'kubectl set env deploy/db ',
+    'helm install a ./own --set ',
+    'kt',
+  ])
+    for (const keys of [`\x15${line}`, '\t', '\t']) await terminal.type(keys, 500)
+  terminal.close()
+  const lists = JSON.stringify(terminal.marks)
+  expect(lists.match(/.{30}(?:hunter2|aHVudGVy)/g)).toBeNull()
+  for (const kept of ['Now b', 'DB_PASSWORD=', 'The default is', 'Alias for kubectl --token'])
+    expect(lists).toContain(kept)
+})
+
 test('flags that are not simulated come last, and say so', async () => {
   for (const line of ['kubectl proxy --', 'helm install --']) {
     const says = (await listed(line)).map(({ description }) => /^(Not simulated|Has no effect)/.test(description!))

@@ -4,6 +4,7 @@ import {
   type ConsoleInput,
   type ConsoleOpen,
 } from '../../../main/cluster/console/console-sessions.ts'
+import type { Mark } from '../../../preload/contract/terminal-marks.ts'
 import type { SimulatedLab } from './simulated-lab.ts'
 
 /** A terminal on a machine of a simulated lab. Its keystrokes take the same path as the console's. */
@@ -11,6 +12,7 @@ export class TestTerminal {
   static #ids = 0
   text = ''
   errors = ''
+  readonly marks: Mark[] = []
   exit: { code: number; lost: boolean } | undefined
   readonly #lab: SimulatedLab
   readonly #sessions: ConsoleSessions
@@ -34,7 +36,8 @@ export class TestTerminal {
   #enter(input: ConsoleInput, how: 'input' | 'instantInput' = 'input'): void {
     this.#lab.cluster.kernel[how](consoleLabel, input, () =>
       this.#sessions.apply(input, {
-        onOutput: (stream, bytes) => {
+        onOutput: (stream, bytes, marks = []) => {
+          for (const mark of marks) this.marks.push(mark)
           if (stream === 'stdout') this.text += new TextDecoder().decode(bytes)
           else this.errors += new TextDecoder().decode(bytes)
         },

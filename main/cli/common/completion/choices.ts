@@ -1,5 +1,6 @@
 /** Builds the ranked and described choices of Tab's list, for kubectl and Helm alike. */
 import { candidate, commonestFirst, type Candidate, type Choices } from '../../../api/machinery/flags/candidate.ts'
+import { maskCredentialWords } from '../../../api/machinery/masking/credentials.ts'
 import { directives, type Completion } from './protocol.ts'
 
 export const noChoices: Choices = { candidates: [] }
@@ -40,6 +41,12 @@ export function fromCobra({ candidates, directive }: Completion): Candidate[] {
     const [text = '', description] = line.split('\t')
     return (directive & directives.noSpace ? opening : candidate)(text, description)
   })
+}
+
+/** A setting's value as a description may show it. Tab is pressed in passing, also on a shared screen. */
+export function maskedValue(key: string, value: string): string {
+  const name = splitAfter(key, '/')[1].replace(/[^\w.-]/g, '_')
+  return maskCredentialWords([`${name}=${value}`])[0]!.slice(name.length + 1)
 }
 
 const lineLength = 80

@@ -1,4 +1,5 @@
 import { choicesCommand, commonestFirst, candidate, type Choices } from '../../../api/machinery/flags/candidate.ts'
+import { maskCredentialWords } from '../../../api/machinery/masking/credentials.ts'
 import { latencyMaxMs } from '../../../kernel/instant-queue.ts'
 import { FileError } from '../../../node/file-error.ts'
 import { baseName } from '../../../node/runtime/files/path.ts'
@@ -13,8 +14,6 @@ import { extend, type Candidate, type Offer } from './completion-offer.ts'
 import { partialCommand, type PartialCommand } from './completion-words.ts'
 import type { Interpreter } from '../execution/interpreter.ts'
 import type { Completion } from './line-editor.ts'
-
-export { extend, narrow, take, type Candidate, type LineEdit, type Offer } from './completion-offer.ts'
 
 /** Commands and keywords that take another command as their argument, mapped to their options that take a value. */
 const wrappers = new Map<string, readonly string[]>([
@@ -117,7 +116,8 @@ function commands({ context, state }: Interpreter): Candidate[] {
 }
 
 function summaryOf({ aliases, functions }: Interpreter['state'], name: string): string | undefined {
-  if (aliases.has(name)) return `Alias for ${aliases.get(name)}`
+  const alias = aliases.get(name)
+  if (alias !== undefined) return `Alias for ${maskCredentialWords(alias.split(' ')).join(' ')}`
   if (functions.has(name)) return 'A function of this shell'
   const { summary } = builtinIndex.get(name) ?? manualIndex.get(name) ?? {}
   // The name in "containerd's own client" keeps its spelling.

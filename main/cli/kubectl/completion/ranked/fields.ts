@@ -167,12 +167,6 @@ export async function fieldSelectorChoices(context: CommandContext, word: string
   const subject = subjectOf(context)
   const type = await typeNamed(context, subject.type)
   if (!type) return noChoices
-  if (start !== '') {
-    const steps = stepsOf(start.replace(/!?=+$/, ''))
-    const values = schemaAt(type, steps)?.enum ?? valuesAt(await sampleOf(context, subject), steps)
-    const scalars = values.filter((value) => typeof value !== 'object')
-    return after(earlier + start, { candidates: scalars.map((value) => candidate(String(value))) })
-  }
   const { group, kind, namespaced } = type.resource
   const own =
     type.root['x-kubernetes-selectable-fields']?.map(({ fieldPath }) => fieldPath) ??
@@ -183,6 +177,15 @@ export async function fieldSelectorChoices(context: CommandContext, word: string
     'metadata.name',
     ...(namespaced ? ['metadata.namespace'] : []),
   ]
+  if (start !== '') {
+    const path = start.replace(/!?=+$/, '')
+    // Any other field may be a Secret's data.
+    if (!paths.includes(path)) return noChoices
+    const steps = stepsOf(path)
+    const values = schemaAt(type, steps)?.enum ?? valuesAt(await sampleOf(context, subject), steps)
+    const scalars = values.filter((value) => typeof value !== 'object')
+    return after(earlier + start, { candidates: scalars.map((value) => candidate(String(value))) })
+  }
   const candidates = paths.map((path) => ({
     ...opening(`${path}=`, meaningOf(lastStep(path), schemaAt(type, stepsOf(path)) ?? {})),
     aliases: [lastStep(path)],

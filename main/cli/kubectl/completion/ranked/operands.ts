@@ -6,6 +6,7 @@ import {
   described,
   folders,
   fromCobra,
+  maskedValue,
   noChoices,
   opening,
   splitAfter,
@@ -61,7 +62,9 @@ export const containerImages: Chooser = async (context, word) => {
 
 /** Offers to change or remove each of an object's own keys. */
 const changes = (entries: readonly (readonly [string, string | undefined])[]): Candidate[] => [
-  ...entries.map(([key, value]) => opening(`${key}=`, value === undefined ? 'Change it' : `Now ${value.slice(0, 60)}`)),
+  ...entries.map(([key, value]) =>
+    opening(`${key}=`, value === undefined ? 'Change it' : `Now ${maskedValue(key, value).slice(0, 60)}`),
+  ),
   ...entries.map(([key]) => candidate(`${key}-`, 'Remove it')),
 ]
 
@@ -78,9 +81,11 @@ const afterObject: Readonly<Record<string, Chooser>> = {
     const own = word.includes('=') ? {} : (await namedObject(context))?.metadata.labels
     return { candidates: [...changes(Object.entries(own ?? {})), ...candidates] }
   },
-  annotate: async (context) => ({
-    candidates: changes(Object.entries((await namedObject(context))?.metadata.annotations ?? {})),
-  }),
+  async annotate(context) {
+    const own = Object.entries((await namedObject(context))?.metadata.annotations ?? {})
+    // A copy of a manifest, as `kubectl apply` keeps one, may hold a Secret's data.
+    return { candidates: changes(own.map(([key, value]) => [key, value.startsWith('{') ? undefined : value])) }
+  },
   async taint(context, word) {
     const [start] = splitAfter(word, ':')
     const added = start === '' ? [] : after(start, { candidates: effects }).candidates
