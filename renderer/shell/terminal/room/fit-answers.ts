@@ -5,6 +5,7 @@ import { useCommands } from '../../../shared/stores/commands.ts'
 import { useShells } from '../../../shared/stores/shells.ts'
 import { useTerminals } from '../../../shared/stores/terminals.ts'
 import type { Block, Blocks } from '../blocks/blocks.ts'
+import { cellSizeOf } from '../cells/cells.ts'
 import type { MarkedWriter } from '../marked-writer.ts'
 import { outputSize } from './output-size.ts'
 import { useTerminalRoom } from './store.ts'
@@ -113,9 +114,7 @@ export function useFitAnswers(terminal: Terminal, writer: MarkedWriter, blocks: 
     rowsBefore = rows
   })
   terminal.onRender(() => {
-    // A style is read without a layout.
-    const height = terminal.element?.querySelector<HTMLElement>('.xterm-screen')?.style.height
-    const rowPx = parseFloat(height ?? '') / terminal.rows
+    const rowPx = cellSizeOf(terminal)?.cellHeight ?? 0
     // The screen's height is rounded, which must not count as a new size.
     if (rowPx > 0 && Math.abs(rowPx - (room.rowPx ?? 0)) > 0.2) room.rowPx = rowPx
   })
