@@ -69,7 +69,7 @@ const meanings: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   validate: { strict: 'Fail on unknown fields', warn: 'Warn of unknown fields', ignore: 'Drop unknown fields' },
 }
 
-export function fixedValues({ name, help, type }: Flag): Candidate[] {
+export function fixedValues({ name, help, type }: Pick<Flag, 'name' | 'help' | 'type'>): Candidate[] {
   if (type === 'bool') return described({ true: 'Turn it on', false: 'Turn it off' })
   const named = new Set(help.split(/[^\w-]+/))
   return described(meanings[name] ?? {}).filter(({ text }) => named.has(text.replace(/=$/, '')))

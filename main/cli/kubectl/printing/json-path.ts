@@ -9,7 +9,7 @@ export interface JsonPathTemplate {
   readonly nodes: readonly TemplateNode[]
 }
 
-type TemplateNode =
+export type TemplateNode =
   | { readonly type: 'text'; readonly text: string }
   | { readonly type: 'path'; readonly steps: readonly Step[] }
   | {
@@ -19,7 +19,7 @@ type TemplateNode =
       readonly hasEnd: boolean
     }
 
-type Step =
+export type Step =
   | { readonly type: 'field'; readonly name: string }
   | { readonly type: 'wildcard' }
   | { readonly type: 'recursive' }

@@ -12,6 +12,7 @@ import {
 } from '../../../api/machinery/flags/reading.ts'
 import { argumentParts, namespaceProblem, type Outcome } from './arguments.ts'
 import type { TextMask } from '../../../api/machinery/masking/text-mask.ts'
+import { valueHelp } from '../../hints/kubectl/value-help.ts'
 import { maskedData } from '../../objects/secret-mask.ts'
 
 /** A part, and the index of its first word. */
@@ -82,8 +83,11 @@ function unknownCommand(word: string, { name }: Reading, { failed }: Outcome): C
 function flagPart(use: FlagUse, reading: Reading, outcome: Outcome): CommandPart {
   const words = reading.argv.slice(use.index, use.index + use.length)
   const flags = [...lettersBefore(use, reading.declared), ...(use.flag ? [use.flag] : [])]
-  const helpOf = ({ name, help, deprecated }: DeclaredFlag): string =>
-    (help ?? (name === 'help' ? 'Print the help' : '')) + (deprecated ? ' (deprecated)' : '')
+  const helpOf = (flag: DeclaredFlag): string => {
+    const chosen = flag === use.flag && use.value !== undefined ? valueHelp(flag, use.value) : undefined
+    const help = chosen ?? flag.help ?? (flag.name === 'help' ? 'Print the help' : '')
+    return help + (flag.deprecated ? ' (deprecated)' : '')
+  }
   return {
     words,
     role: 'flag',

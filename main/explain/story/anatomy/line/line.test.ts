@@ -66,6 +66,22 @@ test('an operand is named only while its place is certain', () => {
   expect(helpOf('grep -e a b')).not.toContain('pattern')
 })
 
+test.each([
+  ['k get po -o wide', 'Print the table with more columns'],
+  ['k get po -oyaml', 'Print everything, as YAML'],
+  ['k get po -o wid', expect.stringContaining('custom-columns')],
+  ['k run a --image=b --restart=Never', expect.stringMatching(/\. With Never: leave the container stopped$/)],
+  ["k get po -o jsonpath='{.items[0'", 'Print the fields that you choose'],
+  [
+    `k get no -o jsonpath='{.items[*].status.conditions[?(@.type=="Ready")].status}'`,
+    'Print the fields that you choose: items → every item → status → conditions → the items whose type is "Ready" → status',
+  ],
+  [
+    `k get po -o jsonpath='{range .items[*]}{.kind}{" "}{.spec.containers[0].name}{end}'`,
+    expect.stringContaining('every item, and for each (kind, then spec → containers → the first item → name)'),
+  ],
+])('%s says what its value does', (line, help) => expect(explain(line).parts.at(-1)?.help).toEqual(help))
+
 describe('effects', () => {
   const kinds = (line: string) => explain(line).effects.map(({ kind }) => kind)
 
