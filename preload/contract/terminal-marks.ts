@@ -61,6 +61,8 @@ export interface ShownChoices {
   readonly labelLength: number
   /** How many characters before the cursor the labels begin. */
   readonly typedLength: number
+  /** What was typed, if no choice begins with it. The list then has all the choices, the nearest first. */
+  readonly unmatched?: string
 }
 
 /** What the line editor holds. Only the last one counts. */

@@ -121,9 +121,15 @@ test('a click takes a choice, and Escape closes the list', async () => {
   await press('Escape')
   await list().waitFor({ state: 'detached' })
   await press('q', 'Tab')
-  await page.locator('.cell-card').getByRole('status').filter({ hasText: /\w/ }).waitFor()
-  await picture('nothing')
+  await card().getByRole('status').filter({ hasText: 'Nothing matches note-q' }).waitFor()
+  await expectPlaced()
+  await picture('guess')
   await shows(/# ls box\/out note-q\s*$/)
+  await option('note-b').click()
+  await shows(/# ls box\/out note-b\s*$/)
+  await press('q', '/', 'Tab')
+  await page.locator('.cell-card').getByRole('status').filter({ hasText: 'no choices' }).waitFor()
+  await picture('nothing')
 })
 
 test('the list is still open after a reload', async () => {

@@ -113,6 +113,23 @@ test.each([
   ['kubectl get pods --field-selector ', 'status.phase='],
   ['kubectl get pods --field-selector status.phase=R', 'status.phase=Running'],
   ['kubectl get widgets --field-selector ', 'colour= metadata.name='],
+  ['kubectl label pod web --', '--overwrite'],
+  ['kubectl run a --tag=1 --ima', '--image='],
+  ['kubectl get pod web -o jsonpath={.spec.image', 'jsonpath={.spec.containers[*].image}'],
+  [
+    'kubectl get no -o jsonpath={.items[*].status.conditions[?(@.ty',
+    'jsonpath={.items[*].status.conditions[?(@.type==',
+  ],
+  ['kubectl get po -o jsonpath={.items[?(@.metadata.name=="w', 'jsonpath={.items[?(@.metadata.name=="web")].'],
+  ['kubectl patch deploy shop -p ', '{"metadata":{ {"spec":{'],
+  ['kubectl patch deploy shop -p {"spec":{"', '{"spec":{"replicas":'],
+  ['kubectl patch deploy shop -p {"metadata":{"labels":{"', '{"metadata":{"labels":{"app":'],
+  ['kubectl patch svc a -p {"spec":{"ports":[{"port":1}],"type":"N', '{"spec":{"ports":[{"port":1}],"type":"NodePort"'],
+  ['kubectl patch deploy shop -p {"spec":{"paused":', '{"spec":{"paused":true {"spec":{"paused":false'],
+  ['kubectl patch deploy shop -p {"spec":{"replicas":3', '{"spec":{"replicas":3}}'],
+  ['kubectl patch deploy shop --type=json -p ', '[{"op":"'],
+  ['kubectl patch deploy shop -p [{"op":"rem', '[{"op":"remove"'],
+  ['kubectl patch pod web -p [{"path":"/spec/containers/0/ima', '[{"path":"/spec/containers/0/image"'],
   ['helm ', 'install upgrade list'],
   ['helm install a ', 'orrery/'],
   ['helm install a orrery/ng', 'orrery/nginx'],
@@ -151,6 +168,8 @@ test('no list shows a secret', async () => {
     'kubectl annotate deploy db ',
     'kubectl get secrets --field-selector data.pin=',
     'kubectl get deploy db --field-selector spec.template.spec.containers.env.value=',
+    "kubectl get deploy db -o jsonpath='{.spec.template.spec.containers[0].env[?(@.value==",
+    "kubectl get deploy -o jsonpath='{.items[?(@.metadata.annotations.url==",
     'kubectl set env deploy/db ',
     'helm install a ./own --set ',
     'kt',
@@ -161,6 +180,57 @@ test('no list shows a secret', async () => {
   expect(lists.match(/.{30}(?:hunter2|aHVudGVy)/g)).toBeNull()
   for (const kept of ['Now b', 'DB_PASSWORD=', 'The default is', 'Alias for kubectl --token'])
     expect(lists).toContain(kept)
+})
+
+test.each([
+  ['kubectl run a --tag', '--image='],
+  ['kubectl run a --cmd', '--command'],
+  ['kubectl run a --dryrun', '--dry-run='],
+  ['kubectl run a --restart=no', '--restart=Never'],
+  ['kubectl run a --dry-run=true', '--dry-run=client'],
+  ['kubectl create deploy a replicas', '--replicas='],
+  ['kubectl create deploy a --replcias=3', '--replicas='],
+  ['kubectl label pod web --force', '--overwrite'],
+  ['kubectl expose deploy shop --service-name', '--name='],
+  ['kubectl expose deploy shop --targetPort', '--target-port='],
+  ['kubectl rollout undo deploy shop --version', '--to-revision='],
+  ['kubectl create secret docker-registry a --username', '--docker-username='],
+  ['kubectl explain job.retries', 'job.spec.backoffLimit'],
+  ['kubectl get deploy shop -o jsonpath={.spec.image', 'jsonpath={.spec.template.spec.containers[*].image}'],
+  ['kubectl get pods --field-selector status=Running', 'status.phase='],
+  ['kubectl get pods --ns', '--namespace='],
+  ['kubectl get pods --kubecfg', '--kubeconfig='],
+  ['kubectl taint node worker-1 a=b:Never', 'a=b:NoSchedule'],
+  ['kubectl get pod web -o jsonpath={.status.ip', 'jsonpath={.status.podIP}'],
+  ['kubectl get nodes -o jsonpath={.items[*].status.os', 'jsonpath={.items[*].status.nodeInfo.osImage}'],
+  ['kubectl get pods -o jsonpath={.metadata.name', 'jsonpath={.items[*].metadata.name}'],
+  ['kubectl get pods -o custom-columns=A:.node', 'custom-columns=A:.spec.nodeName'],
+  ['kubectl get pods --sort-by=.status.restarts', '--sort-by=.status.containerStatuses[0].restartCount'],
+  ['kubectl get pods --sort-by=age', '--sort-by=metadata.creationTimestamp'],
+  ['kubectl explain deploy.spec.containers.image', 'deploy.spec.template.spec.containers.image'],
+  ['kubectl patch deploy shop -p {"spec":{"surge', '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":'],
+])('the guess %s⇥ is nearest to %s', async (line, text) => expect((await listed(line))[0]?.text).toBe(text))
+
+test('a guess that is near nothing lists all that belongs at its place', async () => {
+  expect(await listed('kubectl run a --qqq')).toEqual(await listed('kubectl run a --'))
+  expect(await listed('kubectl run a --restart=qqq')).toHaveLength(3)
+})
+
+test('a name that has the word inside is listed after those that begin with it', async () => {
+  const labels = (await listed('kubectl explain svc.spec.ip')).map(({ label }) => label)
+  expect(labels.slice(0, 3)).toEqual(['ipFamilies', 'ipFamilyPolicy', 'clusterIP'])
+})
+
+test('deprecated fields come last, and say so', async () => {
+  const fields = await listed('kubectl explain node.status.')
+  const rest = fields.slice(fields.findIndex(({ label }) => label === 'phase'))
+  expect(rest.filter(({ description }) => !description?.startsWith('Deprecated'))).toEqual([])
+})
+
+test("a filter offers the objects' values, but not what a Secret holds", async () => {
+  const types = await listed('kubectl get no -o jsonpath={.items[*].status.conditions[?(@.type==')
+  expect(types.map(({ label }) => label)).toContain('Ready')
+  expect(await listed('kubectl get secrets -o jsonpath={.items[?(@.data.password==')).toEqual([])
 })
 
 test('flags that are not simulated come last, and say so', async () => {
@@ -195,6 +265,7 @@ test.each([
   ['k run a --image redis:lat\t', 'k run a --image redis:latest'],
   ['k apply -f p\t', 'k apply -f pod.yaml'],
   ['k create cm a --from-file=key=bu\t', 'k create cm a --from-file=key=busy.txt'],
+  ['k patch svc a -p \tsp\tty\tN\t\t\t\r', 'k patch svc a -p {"spec":{"type":"NodePort"}}'],
   ['kubens kube-s\t', 'kubens kube-system'],
   ["k get po -o jsonpath='{range .items[*]}{.status.pha\t'", 'k get po -o jsonpath={range .items[*]}{.status.phase}'],
 ])('in a terminal, %j gives %s', async (keys, line) => expect(await lineAfter(keys)).toBe(line))

@@ -122,7 +122,7 @@ test('typing narrows the list, Backspace widens it, and leaving the word closes 
   const session = await login()
   expect((await session.press('ls p', tab, down, '2')).list).toMatchObject({ total: 10 })
   expect(session.line.list).not.toHaveProperty('selected')
-  expect(await session.press('z')).not.toHaveProperty('list')
+  expect((await session.press('z')).list).toMatchObject({ unmatched: 'page-2z', total: 24 })
   expect((await session.press(backspace, backspace)).list).toMatchObject({ total: 20 })
   expect(await session.press(' ', backspace)).not.toHaveProperty('list')
   expect(await session.press(tab, left)).not.toHaveProperty('list')
@@ -158,9 +158,38 @@ test('a flag leads on to its values, and a guess is listed but never inserted un
   expect(await session.press(guess.keys)).toMatchObject({ text: 'kubectl get pods --selector=' })
 })
 
+test('a wrong guess lists every choice, and a choice replaces it', async () => {
+  const session = await login()
+  const text = 'kubectl run web --restart=no'
+  expect(await session.press(text, tab)).toMatchObject({ text, list: { unmatched: 'no', total: 3 } })
+  expect(await session.press(tab)).toMatchObject({ text })
+  expect(await session.press(enter)).toMatchObject({ text: 'kubectl run web --restart=Never ' })
+})
+
+test('typing in an open list of fields searches the nested ones', async () => {
+  const session = await login()
+  await session.press('kubectl get nodes -o jsonpath="{.items[*].status.', tab, 'o', 's')
+  expect(await session.press(session.line.list!.choices[0]!.keys)).toMatchObject({
+    text: 'kubectl get nodes -o jsonpath="{.items[*].status.nodeInfo.osImage}" ',
+  })
+})
+
+test('revisions are listed after their flag, however it got there', async () => {
+  const session = await login()
+  await session.press('k create deploy hr-app --image=nginx:1.27\r', 'k set image deploy hr-app nginx=nginx:1.28\r')
+  for (const keys of [
+    ['--to-revision=', tab],
+    ['--to-r', tab],
+    ['--version', tab, down, enter],
+  ]) {
+    await session.press('\x03', 'k rollout undo deploy hr-app ', ...keys)
+    expect(session.labels).toEqual(['2', '1'])
+  }
+})
+
 test('Tab says that it found nothing, until the next key', async () => {
   const session = await login()
-  expect((await session.press('ls qq', tab)).list).toMatchObject({ total: 0 })
+  expect((await session.press('ls qq/', tab)).list).toMatchObject({ total: 0 })
   expect(await session.press('q')).not.toHaveProperty('list')
 })
 

@@ -12,7 +12,12 @@ export interface Candidate {
   readonly aliases?: readonly string[] | undefined
   /** More words to find it by, when no name begins with what was typed. */
   readonly keywords?: string | undefined
-  /** Its brackets and braces mean nothing to the shell, and are left without backslashes. */
+  /** It is rarely what a guess means, as with a global flag or a deprecated field. */
+  readonly isSeldom?: boolean | undefined
+  /**
+   * It is part of a path of fields, and its label is a field's name after the names of its parents, with dots. Its
+   * brackets and braces mean nothing to the shell, and are left without backslashes.
+   */
   readonly isFieldPath?: boolean | undefined
 }
 

@@ -12,36 +12,15 @@ const words = (text: string): string[] => text.split(/\s+/)
 const leading =
   words(`replicas port target-port from-literal from-file type container follow previous tail stdin tty restart rm
   env labels to-revision for ignore-daemonsets delete-emptydir-data patch current requests limits set values install
-  version create-namespace`)
+  version create-namespace overwrite`)
 /** Flags that many commands share, and that are used daily. */
 const everyday = words(`dry-run output namespace all-namespaces selector watch show-labels sort-by field-selector all
-  force overwrite`)
+  force`)
 /** Flags that many commands share, and that are seldom used. */
 const seldom =
   words(`filename kustomize recursive help validate save-config template field-manager show-managed-fields chunk-size
   allow-missing-template-keys`)
 const commonGlobals = words('context kube-context as kubeconfig v')
-
-/** What people call a flag when they do not remember its name, beyond the words of its help. */
-const keywords: Readonly<Record<string, string>> = {
-  'all-namespaces': 'every',
-  container: 'sidecar',
-  'dry-run': 'simulate test generate',
-  follow: 'stream watch live',
-  force: 'kill',
-  'from-literal': 'key string',
-  output: 'format',
-  previous: 'crashed old',
-  replicas: 'count instances scale size pods',
-  rm: 'remove temporary',
-  schedule: 'time',
-  selector: 'filter',
-  'sort-by': 'order',
-  stdin: 'interactive',
-  tail: 'last',
-  'to-revision': 'version rollback',
-  watch: 'follow live',
-}
 
 export interface FlagPlace {
   /** The command's usage line. */
@@ -57,6 +36,9 @@ export interface FlagPlace {
 
 const helpFlag: Flag = { name: 'help', short: 'h', type: 'bool', help: 'Show how to use this command' }
 
+/** From this group on, flags are seldom used, global or not simulated. */
+const firstSeldomGroup = 5
+
 /** The flags that can still be given: required ones first, and those that are not simulated last. */
 export function flagChoices(place: FlagPlace): Candidate[] {
   const { own, globals, values } = place
@@ -64,13 +46,15 @@ export function flagChoices(place: FlagPlace): Candidate[] {
     .filter((flag) => !flag.hidden && !flag.deprecated && isOpen(flag, values))
     .map((flag) => ({ flag, rank: rankOf(flag, place) }))
     .sort((a, b) => a.rank[0] - b.rank[0] || a.rank[1] - b.rank[1])
-    .map(({ flag }) => flagCandidate(flag, place))
+    .map(({ flag, rank }) => ({ ...flagCandidate(flag, place), isSeldom: rank[0] >= firstSeldomGroup }))
 }
 
 function rankOf(flag: Flag, { use, globals, values, needed = [] }: FlagPlace): [group: number, position: number] {
   const { name } = flag
   if (!isSimulated(flag.help)) return [9, 0]
   if (flag.required || needed.includes(name)) return values.changed(name) ? [4, -1] : [0, 0]
+  // `kubectl apply` overwrites without being told to.
+  if (name === 'overwrite' && flag.default === 'true') return [4, 0]
   if (leading.includes(name)) return [1, leading.indexOf(name)]
   if (everyday.includes(name)) return [3, everyday.indexOf(name)]
   if (globals.includes(flag)) return commonGlobals.includes(name) ? [6, commonGlobals.indexOf(name)] : [7, 0]
@@ -91,7 +75,7 @@ function flagCandidate(flag: Flag, place: FlagPlace): Candidate {
     description: descriptionOf(flag, place),
     partial: takesValue,
     aliases: [...(short ? [`-${short}`] : []), ...[name, ...aliases, ...(isLabels ? ['labels'] : [])].map(long)],
-    keywords: `${help} ${keywords[name] ?? ''}`,
+    keywords: help,
   }
 }
 

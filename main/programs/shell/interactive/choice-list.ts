@@ -1,5 +1,5 @@
 import type { Choice, ShownChoices } from '../../../../preload/contract/terminal-marks.ts'
-import { extend, narrow, take, type Candidate, type LineEdit, type Offer } from './completion-offer.ts'
+import { extend, narrow, take, unmatchedPart, type Candidate, type LineEdit, type Offer } from './completion-offer.ts'
 import { partialCommand } from './completion-words.ts'
 import type { LineBuffer } from './line-buffer.ts'
 import { commandOf } from './line-keys.ts'
@@ -25,7 +25,7 @@ const steps = new Map([
 
 /**
  * Tab's list, for one line. It opens at Tab, and follows the word until the cursor leaves it. While nothing matches, it
- * is out of sight and takes no key, and Backspace brings it back.
+ * says so, and has every choice of that place, the nearest first.
  */
 export class ChoiceList {
   readonly #source: ChoiceSource
@@ -159,13 +159,16 @@ export class ChoiceList {
     // A label may leave out the start of the word, such as a folder or `--output=`.
     const { text = '', label = '' } = this.#matches[0] ?? {}
     const leftOut = text.endsWith(label) ? text.length - label.length : 0
+    const { word } = partialCommand(before)
+    const unmatched = unmatchedPart(word, this.#matches)
     return {
       choices: this.#matches.slice(this.#first, this.#first + rows).map(choiceOf),
       first: this.#first,
       total: this.#matches.length,
       ...(this.#selected !== undefined && { selected: this.#selected }),
       labelLength: this.#matches.reduce((longest, each) => Math.max(longest, each.label.length), 0),
-      typedLength: Math.max(0, partialCommand(before).word.length - leftOut),
+      typedLength: Math.max(0, word.length - leftOut),
+      ...(unmatched !== undefined && { unmatched }),
     }
   }
 }

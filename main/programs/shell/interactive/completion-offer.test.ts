@@ -18,9 +18,10 @@ const narrowed = (line: string): unknown => {
 test.each([
   ['get --o', ['--output=', '--overwrite']],
   ['get -o', ['--output=']],
-  ['get --labels', ['--show-labels']],
-  ['get --replace', ['--overwrite']],
-  ['get --zzz', []],
+  ['get --labels', ['--show-labels', '--output=', '--overwrite']],
+  ['get --replace', ['--overwrite', '--output=', '--show-labels']],
+  ['get --colum', ['--show-labels', '--output=', '--overwrite']],
+  ['get --zzz', ['--output=', '--overwrite', '--show-labels']],
   ['get --output=', 'stale'],
   ['get --overwrite ', 'ended'],
 ])('narrows to %s', (line, expected) => expect(narrowed(line)).toEqual(expected))
@@ -37,6 +38,14 @@ test.each([
   ['cat "fi', 'my file', 'cat "my file" '],
   ['cat 😀x', '$(a)', 'cat \\$\\(a\\) '],
 ])('%s takes %s', (line, text, expected) => expect(edited(line, take(line, candidate(text)))).toBe(expected))
+
+test.each([
+  ['patch ', `patch '{"spec":{`],
+  ["patch '{", `patch '{"spec":{`],
+  ['patch "{', 'patch "{\\"spec\\":{'],
+])('%s takes JSON in readable quotes', (line, expected) => {
+  expect(edited(line, take(line, { ...candidate('{"spec":{'), isFieldPath: true, partial: true }))).toBe(expected)
+})
 
 test('a field path keeps its brackets bare, and uses the brace and quote after the cursor', () => {
   const path = { ...candidate('{.items[*].kind}'), isFieldPath: true }

@@ -1,5 +1,6 @@
 /** Narrows what Tab offers as the word grows, and turns a candidate into an edit. A `line` ends at the cursor. */
 import type { Candidate } from '../../../api/machinery/flags/candidate.ts'
+import { nearnessTo, type Named } from '../../../api/machinery/flags/nearness.ts'
 import { escapeInside, partialCommand } from './completion-words.ts'
 
 export type { Candidate }
@@ -26,32 +27,82 @@ const stemOf = (word: string): string => /^(?:.*[=,/.:@{[\]]|[-$])?/s.exec(word)
 export function narrow(offer: Offer, line: string): readonly Candidate[] | 'ended' | 'stale' {
   const [asked, now] = [partialCommand(offer.line), partialCommand(line)]
   if (offer.line.slice(0, asked.start) !== line.slice(0, now.start)) return 'ended'
-  return stemOf(asked.word) === stemOf(now.word) ? matching(offer.candidates, now.word) : 'stale'
+  if (stemOf(asked.word) !== stemOf(now.word)) return 'stale'
+  const { candidates } = offer
+  // An offer has only the nested fields that are near the word that it was made for.
+  const isSearch =
+    candidates.some(({ isFieldPath }) => isFieldPath) && !candidates.some((each) => begins(each, now.word))
+  return isSearch && asked.word !== now.word ? 'stale' : matching(candidates, now.word)
 }
 
 const spellings = ({ text, aliases = [] }: Candidate): string[] => [text, ...aliases]
 const begins = (candidate: Candidate, word: string): boolean => spellings(candidate).some((one) => one.startsWith(word))
 
-/** Those that begin with the word. Without any, those that have it inside their name, and then in their description. */
+/** A longer text is no attempt at a name, and comparing it would be slow. */
+const guessLengthMax = 200
+/** Puts a seldom used name that fits exactly behind a usual one that only its description fits. */
+const seldomWeight = 0.35
+
+/** A name this near to the word is listed even beside names that begin with it. */
+const rivalScoreMin = 0.65
+
+/** Those that begin with the word. Without any, the word is a guess, and all that belong at its place are listed. */
 export function matching(candidates: readonly Candidate[], word: string): readonly Candidate[] {
   const begun = candidates.filter((candidate) => begins(candidate, word))
-  if (begun.length > 0) {
-    const isExact = (candidate: Candidate): boolean => spellings(candidate).includes(word)
-    return [...begun.filter(isExact), ...begun.filter((candidate) => !isExact(candidate))]
-  }
+  if (begun.length === 0) return nearestFirst(candidates, word, 0)
+  const isExact = (candidate: Candidate): boolean => spellings(candidate).includes(word)
+  const ordered = [...begun.filter(isExact), ...begun.filter((candidate) => !isExact(candidate))]
+  // A guess at a flag or a field may begin another by chance: `--username` is global, and `--docker-username` is meant.
   const stem = stemOf(word)
-  const terms = wordsOf(word.slice(stem.length)).map((term) => term.replace(/(?<=...)s$/, ''))
-  if (terms.length === 0) return []
-  const near = candidates.filter(({ text }) => text.startsWith(stem))
-  const named = near.filter(({ text }) => terms.every((term) => text.slice(stem.length).toLowerCase().includes(term)))
-  const described = near.filter(({ text, description = '', keywords = '' }) => {
-    const words = wordsOf(`${text.slice(stem.length)} ${description} ${keywords}`)
-    return terms.every((term) => words.some((one) => one.startsWith(term)))
-  })
-  return [...new Set([...named, ...described])]
+  const isAllSeldom = begun.every(({ isSeldom }) => isSeldom)
+  const mayBeGuess = (stem === '-' || begun[0]?.isFieldPath) && /\w\w/.test(word.slice(stem.length))
+  if (!mayBeGuess || (begun.length === 1 && !isAllSeldom)) return ordered
+  const others = candidates.filter((candidate) => !begun.includes(candidate))
+  const rivals = nearestFirst(others, word, rivalScoreMin)
+  return isAllSeldom ? [...rivals, ...ordered] : [...ordered, ...rivals]
 }
 
-const wordsOf = (text: string): string[] => text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []
+function nearestFirst(candidates: readonly Candidate[], word: string, scoreMin: number): Candidate[] {
+  const stem = sharedStem(candidates, word)
+  if (word.length - stem.length > guessLengthMax) return []
+  const nearness = nearnessTo(word.slice(stem.length))
+  const scoreOf = (candidate: Candidate): number =>
+    Math.max(...namesOf(candidate, stem).map(nearness)) * (candidate.isSeldom ? seldomWeight : 1)
+  return candidates
+    .filter(({ text }) => text.startsWith(stem))
+    .map((candidate) => ({ candidate, score: scoreOf(candidate) }))
+    .filter(({ score }) => score >= scoreMin)
+    .sort((a, b) => b.score - a.score)
+    .map(({ candidate }) => candidate)
+}
+
+/** Finds the longest stem of the word that some candidate has too. The rest of the word is the guess. */
+function sharedStem(candidates: readonly Candidate[], word: string): string {
+  let stem = stemOf(word)
+  const isShared = (): boolean => candidates.some(({ text }) => text.startsWith(stem))
+  while (stem !== '' && !isShared()) stem = stemOf(stem.slice(0, -1))
+  return stem
+}
+
+function namesOf(candidate: Candidate, stem: string): Named[] {
+  const description = `${candidate.description ?? ''} ${candidate.keywords ?? ''}`
+  if (candidate.isFieldPath) {
+    const steps = candidate.label.split('.')
+    return [{ name: steps.at(-1) ?? '', parents: steps.slice(0, -1), description }]
+  }
+  const [name = '', ...aliases] = spellings(candidate).map((one) =>
+    one.startsWith(stem) ? one.slice(stem.length) : one,
+  )
+  return [{ name, description }, ...aliases.map((alias) => ({ name: alias }))]
+}
+
+/** Returns the part of the word that none of `matches` begins with, or undefined if one begins with the word. */
+export function unmatchedPart(word: string, matches: readonly Candidate[]): string | undefined {
+  if (matches.length === 0 || matches.some((candidate) => begins(candidate, word))) return undefined
+  const stem = sharedStem(matches, word)
+  // A flag's dash and a variable's dollar sign are part of its name.
+  return (stem.length > 1 && word.slice(stem.length).replace(/^["']/, '')) || word
+}
 
 /** Replaces the word by a candidate. `after` is the text that follows the cursor. */
 export function take(line: string, candidate: Candidate, after = ''): LineEdit {
@@ -75,6 +126,9 @@ export function extend(line: string, matches: readonly Candidate[], after = ''):
   return shared.length > word.length && shared.startsWith(word) ? rewrite(line, shared, first, false) : undefined
 }
 
+const escapePath = (quote: string, path: string): string =>
+  path.replace(/"|[^{}[\]*"]+/g, (part) => (part === quote && quote === '"' ? '\\"' : escapeInside(quote, part)))
+
 /** Keeps as much of the typed word as `text` begins with, and so the user's own quotes. */
 function rewrite(line: string, text: string, { isFieldPath }: Candidate, isFinished: boolean): LineEdit {
   const letters = [...line]
@@ -84,8 +138,9 @@ function rewrite(line: string, text: string, { isFieldPath }: Candidate, isFinis
     const endsInEscape = quote !== "'" && /(?<!\\)(?:\\\\)*\\$/.test(kept)
     if (endsInEscape || !text.startsWith(word)) continue
     const rest = text.slice(word.length)
-    const escape = (part: string): string => escapeInside(quote, part)
-    const escaped = isFieldPath ? rest.replace(/[^{}[\]*]+/g, escape) : escape(rest)
-    return { remove, insert: escaped + (isFinished ? `${quote} ` : '') }
+    // JSON is easier to read inside single quotes than with a backslash before each of its quotes.
+    const opened = isFieldPath && quote === '' && rest.includes('"') ? "'" : ''
+    const escaped = (isFieldPath ? escapePath : escapeInside)(quote || opened, rest)
+    return { remove, insert: opened + escaped + (isFinished ? `${quote || opened} ` : '') }
   }
 }

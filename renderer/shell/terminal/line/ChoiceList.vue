@@ -89,6 +89,11 @@ watchEffect((onCleanup) => {
       @mousedown.prevent
       @wheel.passive="turn"
     >
+      <p role="status" class="note unmatched">
+        <template v-if="list.unmatched">
+          Nothing matches <span class="choice-label">{{ list.unmatched }}</span>. The nearest choices come first.
+        </template>
+      </p>
       <div v-if="list.total > 0" :id="id" ref="box" role="listbox" aria-label="Choices">
         <div
           v-for="(choice, index) in list.choices"
@@ -161,7 +166,7 @@ watchEffect((onCleanup) => {
 .described [role='option'] .choice-label {
   flex: none;
   width: calc(var(--label-length) * 1ch + 2px);
-  max-width: 40ch;
+  max-width: 56ch;
 }
 .description {
   flex: 1;
@@ -177,6 +182,9 @@ watchEffect((onCleanup) => {
 }
 .note {
   color: var(--text-second);
+}
+.unmatched {
+  overflow-wrap: anywhere;
 }
 .note:empty {
   padding: 0;

@@ -1,7 +1,9 @@
 /** What Tab's list offers for a kubectl command line. Unlike `__complete`, it ranks, describes and does not narrow. */
 import type { Candidate, Choices } from '../../../../api/machinery/flags/candidate.ts'
+import type { Flag } from '../../../../api/machinery/flags/flag.ts'
 import { after, noChoices, subcommandChoices } from '../../../common/completion/choices.ts'
 import { flagChoices, valuePlace } from '../../../common/completion/flag-choices.ts'
+import { afterFlag } from '../../../common/completion/protocol.ts'
 import { clientRelease } from '../../../common/connection/factory.ts'
 import { globalFlags, notSimulatedFlags } from '../../../common/global-flags.ts'
 import type { Command, CommandContext } from '../../command.ts'
@@ -28,6 +30,15 @@ const globals = globalFlags.map((flag) =>
   notSimulatedFlags.includes(flag.name) ? { ...flag, help: 'Not simulated' } : flag,
 )
 
+/** A wrong guess that was left on the line would otherwise end all choices after it. */
+function withoutUnknownFlags(flags: readonly Flag[], words: readonly string[]): string[] {
+  const known = new Set(flags.flatMap(({ name, aliases = [] }) => [name, ...aliases]))
+  return words.filter((word, at) => {
+    const name = /^--([\w-]+)/.exec(word)?.[1]
+    return name === undefined || known.has(name) || afterFlag(flags, words.slice(0, at)) !== undefined
+  })
+}
+
 export async function choicesAt(
   root: Command,
   outer: CommandContext,
@@ -43,7 +54,8 @@ export async function choicesAt(
 
   const own = flagsIn(command.flags ?? [], clientRelease(outer.factory.connector))
   const value = valuePlace(withGlobalFlags(own), rest, word)
-  const context = contextAt(outer, path, own, value?.start === '' ? rest.slice(0, -1) : rest)
+  const given = withoutUnknownFlags(withGlobalFlags(own), value?.start === '' ? rest.slice(0, -1) : rest)
+  const context = contextAt(outer, path, own, given)
   const takesOnlyFiles = /^[\w -]+ \(?-f FILENAME(?! \| (?:TYPE|NAME))/.test(command.use)
   const flags = async (): Promise<Candidate[]> =>
     flagChoices({
@@ -69,5 +81,5 @@ export async function choicesAt(
   const operands = await operandChoices(path, context, word)
   if (operands) return operands
   const needsName = context.args.length === 0 && /^[\w -]+ [A-Z_]*NAME\b/.test(command.use) && !takesOnlyFiles
-  return needsName || word !== '' ? noChoices : { candidates: await flags() }
+  return needsName ? noChoices : { candidates: await flags() }
 }

@@ -1,171 +1,134 @@
-/** Offers the fields of a resource type, described by the server's OpenAPI schema. */
+/** Offers the fields of a resource type in `explain`, JSONPaths and field selectors. */
 import { kindFor } from '../../../../api/kinds/registry.ts'
-import { candidate, commonestFirst, type Candidate, type Choices } from '../../../../api/machinery/flags/candidate.ts'
-import { after, noChoices, opening, shortLine, splitAfter } from '../../../common/completion/choices.ts'
-import type { ApiResource } from '../../../common/connection/mapper.ts'
+import { candidate, commonestFirst, type Choices } from '../../../../api/machinery/flags/candidate.ts'
+import { after, noChoices, opening, splitAfter } from '../../../common/completion/choices.ts'
 import type { CommandContext } from '../../command.ts'
-import { fetchSchemas, type Schema, type Schemas } from '../../resources/open-api.ts'
-import { orNone, typeChoices } from './objects.ts'
-import { sampleOf, subjectOf } from './subject.ts'
-
-const commonFields =
-  `metadata spec status data name namespace labels annotations creationTimestamp lastTimestamp replicas selector
-  template containers image phase podIP nodeName type ports containerStatuses restartCount ready conditions command args
-  env resources volumes volumeMounts`.split(/\s+/)
-
-interface Type {
-  readonly resource: ApiResource
-  readonly schemas: Schemas
-  readonly root: Schema
-}
-
-async function typeNamed(context: CommandContext, name: string): Promise<Type | undefined> {
-  const [type] = await orNone(async () => {
-    const resource = await context.factory.mapper().byName(name)
-    const schemas = await fetchSchemas(context, resource.group, resource.version)
-    const root = schemas.ofKind(resource.group, resource.version, resource.kind)
-    return root ? [{ resource, schemas, root }] : []
-  })
-  return type
-}
-
-function schemaAt({ schemas, root }: Type, steps: readonly string[]): Schema | undefined {
-  return steps.reduce<Schema | undefined>((schema, step) => schema && schemas.fields(schema)?.[step], root)
-}
-
-/** Most descriptions begin by repeating the field's name. */
-function meaningOf(name: string, { description = '' }: Schema): string {
-  const [, first = '', rest = ''] =
-    /^(\S+) (?:is |are |represents |specifies |(?=(?:indicates|defines|describes|holds|contains|controls) ))(.*)/s.exec(
-      description,
-    ) ?? []
-  const text = first.toLowerCase() === name.toLowerCase() ? rest : description
-  return shortLine(text.replace(/^(?:Optional|Required)[:.] /, ''))
-}
-
-interface Notation {
-  /** What follows a list's name: `[*]` in JSONPath. */
-  readonly each: string
-  /** What follows the last field of a path. */
-  readonly end: string
-  /** Whether more of the word may follow the path. */
-  readonly isOpen?: boolean
-}
-
-/** The most fields to offer from deeper levels, and how deep to look for them. */
-const [deepMax, depthMax] = [20, 6]
-
-/** The fields below `parent`. If none begins with `part`, also the deeper ones that have it in their name. */
-function fieldChoices({ schemas }: Type, parent: Schema, part: string, notation: Notation): Candidate[] {
-  const below = (schema: Schema, start: string): { name: string; field: Schema; offered: Candidate }[] =>
-    commonestFirst(Object.entries(schemas.fields(schema) ?? {}), commonFields, ([name]) => name).map(
-      ([name, field]) => {
-        const { items, additionalProperties } = schemas.resolve(field)
-        const goesOn = schemas.fields(field) !== undefined || (notation.each !== '' && Boolean(additionalProperties))
-        const text = `${start}${name}${goesOn ? `${items ? notation.each : ''}.` : notation.end}`
-        const description = meaningOf(name, field) || schemas.typeName(field)
-        const partial = goesOn || notation.isOpen
-        return { name, field, offered: { text, label: start + name, description, partial, isFieldPath: true } }
-      },
-    )
-  let level = below(parent, '')
-  const found = level.map(({ offered }) => offered)
-  if (part.length < 3 || level.some(({ name }) => name.startsWith(part))) return found
-  const deep: Candidate[] = []
-  for (let depth = 0; depth < depthMax && deep.length === 0; depth++) {
-    level = level.flatMap(({ field, offered }) => below(field, offered.text))
-    for (const { name, offered } of level) if (name.toLowerCase().includes(part.toLowerCase())) deep.push(offered)
-  }
-  return [...found, ...deep.slice(0, deepMax)]
-}
-
-/** Completes `TYPE.FIELD.FIELD`. */
-export async function explainChoices(context: CommandContext, word: string): Promise<Choices> {
-  const [start, part] = splitAfter(word, '.')
-  if (start === '') return { candidates: await typeChoices(context, { separator: '.' }) }
-  const [name = '', ...steps] = start.slice(0, -1).split('.')
-  const type = await typeNamed(context, name)
-  const parent = type && schemaAt(type, steps)
-  return parent ? after(start, { candidates: fieldChoices(type, parent, part, { each: '', end: '' }) }) : noChoices
-}
+import { typeChoices } from './objects.ts'
+import {
+  allowedValues,
+  commonFields,
+  fieldChoices,
+  knownStart,
+  knownValues,
+  meaningOf,
+  memberChoices,
+  schemaAt,
+  typeNamed,
+  type Notation,
+  type Type,
+} from './schema-fields.ts'
+import { subjectOf } from './subject.ts'
 
 /** The field names of a JSONPath, without its indexes and filters. */
 const stepsOf = (path: string): string[] =>
   path
     .replace(/\[[^\]]*\]|\[\?\(@|[$@]/g, '')
-    .split('.')
+    .split(/(?<!\\)\./)
     .filter(Boolean)
+    .map((step) => step.replaceAll('\\.', '.'))
 
-/** The values at a path in some objects, through every item of the lists on the way. */
-const valuesAt = (objects: readonly unknown[], steps: readonly string[]): readonly unknown[] =>
-  steps.reduce((values, step) => values.flatMap((value) => (value as Record<string, unknown>)[step] ?? []), objects)
+/** Completes `TYPE.FIELD.FIELD`. */
+export async function explainChoices(context: CommandContext, word: string): Promise<Choices> {
+  const [, name, path = ''] = /^([^.]*)\.(.*)$/s.exec(word) ?? []
+  const type = name === undefined ? undefined : await typeNamed(context, name)
+  if (!type) return { candidates: await typeChoices(context, { separator: '.' }) }
+  const start = knownStart(type, path, '.', stepsOf)
+  const parent = schemaAt(type, stepsOf(start)) ?? type.root
+  const notation = { into: { object: '.', objects: '.' }, end: '' }
+  return after(`${name}.${start}`, { candidates: fieldChoices(type, parent, path.slice(start.length), notation) })
+}
 
-/** Completes the JSONPath `path` that ends `word`. It is relative to `outer`, and starts at a list if `isList`. */
-async function pathChoices(
-  context: CommandContext,
-  word: string,
-  { path, outer = [], isList = false }: { path: string; outer?: readonly string[]; isList?: boolean },
-  notation: Notation,
-): Promise<Choices> {
-  const [parents, part] = splitAfter(path, '.')
-  const start = word.slice(0, word.length - part.length) + (path === '' ? '.' : '')
-  const steps = [...outer, ...stepsOf(parents)]
-  if (isList && steps.shift() !== 'items') {
-    const items = { ...opening('items[*].', 'Each object of the list'), isFieldPath: true }
-    return stepsOf(parents).length > 0 ? noChoices : after(start, { candidates: [items] })
+const publicField =
+  /(?:name|namespace|type|status|reason|kind|phase|effect|image|ip|address|port|protocol|path|count|replicas|(?:taints|tolerations)\.key)$/i
+
+/** Checks that a field only names or classifies. Any other, such as a variable's value, may hold a secret. */
+const isPublic = (type: Type, steps: readonly string[]): boolean =>
+  steps.at(-2) === 'labels' || (schemaAt(type, steps) !== undefined && publicField.test(steps.join('.')))
+
+interface PathPlace {
+  /** The JSONPath that ends the word. */
+  readonly path: string
+  /** The steps of the loops around it. */
+  readonly outer?: readonly string[]
+  /** It starts at a list of objects. */
+  readonly isList?: boolean
+  /** What follows a list's name. */
+  readonly each?: string
+  readonly end?: string
+  readonly isOpen?: boolean
+}
+
+async function pathChoices(context: CommandContext, word: string, place: PathPlace): Promise<Choices> {
+  const { path, outer = [], isList = false, each = '[*]', end = '', isOpen = false } = place
+  const before = word.slice(0, word.length - path.length)
+  if (isList && outer.length === 0 && !/^\$?\.?items(?:\[.*)?\./.test(path)) {
+    const rest = path.replace(/^\$?\.?/, '')
+    if ('items'.startsWith(rest) || rest.startsWith('items')) {
+      const items = { ...opening('items[*].', 'Each object of the list'), isFieldPath: true }
+      return after(before + (path.slice(0, path.length - rest.length) || '.'), { candidates: [items] })
+    }
+    // The path is written as if for one object.
+    const meant = `.items[*].${rest}`
+    return pathChoices(context, before + meant, { ...place, path: meant })
   }
-  const subject = subjectOf(context)
-  const type = await typeNamed(context, subject.type)
-  const parent = type && schemaAt(type, steps)
-  if (!parent) return noChoices
-  if (!type.schemas.resolve(parent).additionalProperties)
-    return after(start, { candidates: fieldChoices(type, parent, part, notation) })
-  // The schema does not know a map's keys. Their values are not shown, since they may be a Secret's.
-  const keys = valuesAt(await sampleOf(context, subject), steps).flatMap((map) => Object.keys(map as object))
-  const candidates = [...new Set(keys)].map((key) => ({
-    text: key.replaceAll('.', '\\.') + notation.end,
-    label: key,
-    partial: notation.isOpen,
-    isFieldPath: true,
-  }))
-  return after(start, { candidates })
+  const type = await typeNamed(context, subjectOf(context).type)
+  if (!type) return noChoices
+  const stepsTo = (start: string): string[] => [...outer, ...stepsOf(start)].slice(isList ? 1 : 0)
+
+  const [, compared, operator = '', quote] = /^(.*\[\?\(@[^\]\s=!]*)(\s*[=!]=\s*)(['"])?[^\]]*$/s.exec(path) ?? []
+  if (compared !== undefined) {
+    const steps = stepsTo(compared)
+    const values = isPublic(type, steps) ? await knownValues(context, type, steps) : allowedValues(type, steps)
+    const candidates = values.map((value) => {
+      const mark = typeof value === 'string' ? (quote ?? '"') : ''
+      return { text: `${mark}${String(value)}${mark})].`, label: String(value), partial: true, isFieldPath: true }
+    })
+    return after(before + compared + operator, { candidates })
+  }
+
+  const start = knownStart(type, path, '.', stepsTo)
+  const notation: Notation = {
+    quote: (name) => name.replaceAll('.', '\\.'),
+    into: { object: '.', objects: `${each}.`, map: '.' },
+    ...(/\[\?[^\]]*$/.test(start) ? { end: '==', isOpen: true } : { end, isOpen }),
+  }
+  const candidates = await memberChoices(context, type, stepsTo(start), path.slice(start.length), notation)
+  return after(before + (path === '' ? '.' : start), { candidates })
 }
 
 /** Completes a template such as `jsonpath={range .items[*]}{.metadata.na`. */
 export function jsonPathChoices(context: CommandContext, typed: string, isList: boolean): Promise<Choices> {
-  const word = typed.includes('{') ? typed : `${splitAfter(typed, '=')[0]}{`
+  const word = typed.includes('{') ? typed : typed.replace('=', '={')
   const [before, action] = splitAfter(word, '{')
-  if (/[}"]$/.test(action)) return Promise.resolve(noChoices)
+  if (/\}|^\s*["']/.test(action)) return Promise.resolve(noChoices)
   const ranges: string[][] = []
   for (const [, range] of before.matchAll(/\{\s*(?:range ([^}]*)|end\s*)\}/g))
     if (range === undefined) ranges.pop()
     else ranges.push(stepsOf(range.trim()))
-  const isInFilter = /\[\?[^\]]*$/.test(action)
   // More follows a path inside a loop, and `kubectl wait` compares the field with a value.
-  const isOpen = isInFilter || ranges.length > 0 || action.startsWith('range ') || context.path === 'kubectl wait'
-  const place = { path: action.replace(/^range /, ''), outer: ranges.flat(), isList }
-  return pathChoices(context, word, place, { each: '[*]', end: isInFilter ? '' : '}', isOpen })
+  const isOpen = ranges.length > 0 || action.startsWith('range ') || context.path === 'kubectl wait'
+  const path = action.replace(/^\s*(?:range )?/, '')
+  return pathChoices(context, word, { path, outer: ranges.flat(), isList, end: '}', isOpen })
 }
 
 /** Completes `custom-columns=HEADING:PATH,HEADING:PATH`. */
 export async function columnChoices(context: CommandContext, word: string): Promise<Choices> {
   const [, start = '', heading, path = ''] = /^(.*?=(?:.*,)?)([^:]*:)?(.*)$/s.exec(word)!
-  if (heading !== undefined) return pathChoices(context, word, { path }, { each: '[*]', end: '', isOpen: true })
+  if (heading !== undefined) return pathChoices(context, word, { path, isOpen: true })
   return after(start, { candidates: [opening('NAME:.metadata.name', 'A heading, a colon, and the path of a field')] })
 }
 
 export function sortChoices(context: CommandContext, word: string): Promise<Choices> {
   const end = word.startsWith('{') ? '}' : ''
   // A sort key is one value, so it is read from a list's first item.
-  return pathChoices(context, word, { path: word.slice(end.length) }, { each: '[0]', end })
+  return pathChoices(context, word, { path: word.slice(end.length), each: '[0]', end })
 }
 
 /** Completes the last `FIELD=VALUE` of a field selector. The API server supports only a few fields of each kind. */
 export async function fieldSelectorChoices(context: CommandContext, word: string): Promise<Choices> {
   const [earlier, term] = splitAfter(word, ',')
   const [start] = splitAfter(term, '=')
-  const subject = subjectOf(context)
-  const type = await typeNamed(context, subject.type)
+  const type = await typeNamed(context, subjectOf(context).type)
   if (!type) return noChoices
   const { group, kind, namespaced } = type.resource
   const own =
@@ -177,14 +140,11 @@ export async function fieldSelectorChoices(context: CommandContext, word: string
     'metadata.name',
     ...(namespaced ? ['metadata.namespace'] : []),
   ]
-  if (start !== '') {
-    const path = start.replace(/!?=+$/, '')
-    // Any other field may be a Secret's data.
-    if (!paths.includes(path)) return noChoices
-    const steps = stepsOf(path)
-    const values = schemaAt(type, steps)?.enum ?? valuesAt(await sampleOf(context, subject), steps)
-    const scalars = values.filter((value) => typeof value !== 'object')
-    return after(earlier + start, { candidates: scalars.map((value) => candidate(String(value))) })
+  const field = start.replace(/!?=+$/, '')
+  // Any other field may be a Secret's data.
+  if (paths.includes(field)) {
+    const values = await knownValues(context, type, stepsOf(field))
+    return after(earlier + start, { candidates: values.map((value) => candidate(String(value))) })
   }
   const candidates = paths.map((path) => ({
     ...opening(`${path}=`, meaningOf(lastStep(path), schemaAt(type, stepsOf(path)) ?? {})),

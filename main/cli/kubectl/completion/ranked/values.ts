@@ -9,6 +9,7 @@ import type { CommandContext } from '../../command.ts'
 import { columnChoices, fieldSelectorChoices, jsonPathChoices, sortChoices } from './fields.ts'
 import { labelChoices, nameChoices, orNone, typedNameChoices } from './objects.ts'
 import { configuredChoices, containerImages, types, verbs, type Chooser } from './operands.ts'
+import { patchChoices } from './patch.ts'
 import { containerChoices, containersOf, imageChoices, revisionChoices, sampleOf, subjectOf } from './subject.ts'
 
 const names =
@@ -110,6 +111,7 @@ const choosers: Readonly<Record<string, Chooser>> = {
   'get --sort-by': sortChoices,
   'kustomize --output': async () => anyFile,
   'logs --selector': podLabels,
+  'patch --patch': patchChoices,
   'set env --from': (context, part) => typedNameChoices(context, part, ['configmaps', 'secrets']),
   'wait --for': waitConditions,
 }
