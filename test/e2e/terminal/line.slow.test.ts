@@ -132,6 +132,21 @@ test('a click takes a choice, and Escape closes the list', async () => {
   await picture('nothing')
 })
 
+test('a guessed flag leads on to the revisions of a stuck rollout', async () => {
+  await run('kubectl create deployment hr-app --image=nginx:1.18 --replicas=2')
+  await run('kubectl set image deploy/hr-app nginx=nginx:1.91')
+  await run('kubectl rollout status deploy hr-app --timeout=3s')
+  await startLine('k rollout undo deploy hr-app --version')
+  await press('Tab')
+  await option(/^--to-revision=/).waitFor()
+  await picture('guessed-flag')
+  await press('ArrowDown', 'Enter')
+  await option(/^2\s*nginx:1\.91/).waitFor()
+  await option(/^1\s*nginx:1\.18/).waitFor()
+  await expectPlaced()
+  await picture('revisions')
+})
+
 test('the list is still open after a reload', async () => {
   await startLine('ls note')
   await press('Tab')
