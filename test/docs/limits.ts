@@ -295,7 +295,7 @@ You can open ${count(terminals.sessionsMax)} terminals, with ${count(unexported.
 ${size(output.backlogMax)} of output is waiting, or over ${size(output.backlogAfterInterruptMax)} when you press Ctrl-C.
 
 The last ${count(unexported.commandDots)} commands have a dot. An opened output has up to ${count(unexported.outputRows)} rows, and says so if its start is gone.
-A line of up to ${count(unexported.explainedLine)} characters can be explained.
+A line of up to ${count(unexported.explainedLine)} characters and ${count(unexported.explainedWords)} words can be explained.
 
 The workspace can hold up to ${size(workspace.workspaceLimits.totalBytes)}, in up to ${count(workspace.workspaceLimits.entries)} files and folders.
 Folders can be nested ${count(workspace.workspaceLimits.depth)} levels deep. One file may have ${size(workspace.workspaceLimits.fileBytes)}.

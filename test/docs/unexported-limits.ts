@@ -29,6 +29,7 @@ export const unexported = {
   panes: numberIn('renderer/shared/stores/terminals.ts', 'panesMax = #\n'),
   outputRows: numberIn('renderer/shell/terminal/blocks/output.ts', 'outputRowsMax = #\n'),
   commandDots: numberIn('renderer/shell/terminal/blocks/blocks.ts', 'blocksMax = #\n'),
+  explainedWords: numberIn('main/explain/story/anatomy/line/line.ts', 'wordsMax = #\n'),
   explainedLine: numberIn('main/explain/story/anatomy/line/line.ts', 'lengthMax = #\n'),
   scrollback: numberIn('renderer/shell/terminal/TerminalScreen.vue', 'scrollback: #,'),
 }

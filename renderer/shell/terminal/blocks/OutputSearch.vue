@@ -3,7 +3,7 @@ import { ChevronDown, ChevronUp } from '@lucide/vue'
 import type { Terminal } from '@xterm/xterm'
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
 import { countText } from '../../../../main/text/number.ts'
-import { cellsOf, type BufferLine } from '../links/buffer-lines.ts'
+import { cellsOf, type BufferLine } from '../cells/buffer-lines.ts'
 import { partsInSight, screenOf } from '../cells/cells.ts'
 import { findMatches } from './output-search.ts'
 

@@ -2,7 +2,7 @@ import type { IBuffer, IMarker, Terminal } from '@xterm/xterm'
 import { computed, shallowReactive, shallowRef } from 'vue'
 import { isSpan } from '../../../../main/text/marked-output.ts'
 import type { MarkedOutput, Moment } from '../../../../preload/contract/terminal-marks.ts'
-import { cursorRow, firstRowOf, lastRowOf, lineAt, linesOf } from '../links/buffer-lines.ts'
+import { cursorRow, firstRowOf, lastRowOf, lineAt, linesOf } from '../cells/buffer-lines.ts'
 import { OutputLog } from './output-log.ts'
 
 /** `ended` is a command whose shell went away before it gave a status, such as `exit`. */

@@ -3,7 +3,7 @@ import type { CommandSummary } from '../../../../preload/contract/history.ts'
 import { useCommands } from '../../../shared/stores/commands.ts'
 import { usePlayer } from '../../../shared/stores/player.ts'
 import { isLinkClick, linkClick } from '../link-click.ts'
-import { cellsOf, lineAt, type BufferLine } from '../links/buffer-lines.ts'
+import { cellsOf, lineAt, type BufferLine } from '../cells/buffer-lines.ts'
 import { typedAt, type Block, type Blocks } from './blocks.ts'
 import { hostCommandOf } from './host-commands.ts'
 

@@ -1,6 +1,6 @@
 import type { IBuffer } from '@xterm/xterm'
 import type { CommandSummary } from '../../../../preload/contract/history.ts'
-import { cursorRow, firstRowOf, linesOf, type BufferLine } from '../links/buffer-lines.ts'
+import { cursorRow, firstRowOf, linesOf, type BufferLine } from '../cells/buffer-lines.ts'
 
 /** What was typed after the prompt, as far as the lab knows it. Of the user's own shell, it knows only the title. */
 const typedOf = ({ line, title, machine }: CommandSummary): string | undefined =>

@@ -1,4 +1,4 @@
-import type { BufferLine } from '../links/buffer-lines.ts'
+import type { BufferLine } from '../cells/buffer-lines.ts'
 
 export interface Match {
   readonly line: BufferLine

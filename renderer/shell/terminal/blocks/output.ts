@@ -1,5 +1,5 @@
 import type { ITerminalInitOnlyOptions, Terminal } from '@xterm/xterm'
-import { printedLines } from '../links/buffer-lines.ts'
+import { printedLines } from '../cells/buffer-lines.ts'
 import { createXterm, type XtermOptions } from '../xterm.ts'
 import type { Block, Blocks } from './blocks.ts'
 

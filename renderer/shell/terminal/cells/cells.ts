@@ -1,7 +1,7 @@
 import type { IBuffer, IBufferRange, Terminal } from '@xterm/xterm'
 import type { CSSProperties } from 'vue'
 import type { EditedLine } from '../../../../preload/contract/terminal-marks.ts'
-import { cursorRow, firstRowOf, lastRowOf } from '../links/buffer-lines.ts'
+import { cursorRow, firstRowOf, lastRowOf } from './buffer-lines.ts'
 
 /** A column, and a range of rows that count from the start of the scrollback. */
 export interface Cells {

@@ -1,7 +1,7 @@
 import type { Terminal } from '@xterm/xterm'
 import { gridOf, partsInSight } from '../cells/cells.ts'
 import { margin, placeCard, type Size } from '../cells/placement.ts'
-import { cellsOf } from './buffer-lines.ts'
+import { cellsOf } from '../cells/buffer-lines.ts'
 import { linksOf, rangeOf, type ScreenLink } from './screen-links.ts'
 import type { MarkedLine, SpanIndex } from './span-index.ts'
 

@@ -1,6 +1,6 @@
 import type { IBufferRange, Terminal } from '@xterm/xterm'
 import type { Span, SpanMeaning } from '../../../../preload/contract/terminal-marks.ts'
-import { cellsOf } from './buffer-lines.ts'
+import { cellsOf } from '../cells/buffer-lines.ts'
 import type { MarkedLine, SpanIndex } from './span-index.ts'
 
 export type LinkMeaning = Exclude<SpanMeaning, { type: 'tone' }>

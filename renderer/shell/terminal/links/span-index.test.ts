@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { joinOutput, splitOutput } from '../../../../main/text/marked-output.ts'
 import type { MarkedOutput } from '../../../../preload/contract/terminal-marks.ts'
 import { MarkedWriter } from '../marked-writer.ts'
-import { cellsOf } from './buffer-lines.ts'
+import { cellsOf } from '../cells/buffer-lines.ts'
 import { SpanIndex } from './span-index.ts'
 
 const row = (name: string, before = ''): MarkedOutput => ({

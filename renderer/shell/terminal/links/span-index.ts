@@ -1,7 +1,7 @@
 import type { IBuffer, IMarker, Terminal } from '@xterm/xterm'
 import type { Span } from '../../../../preload/contract/terminal-marks.ts'
 import { runLinesMax, type MarkedWriter, type RunSpan } from '../marked-writer.ts'
-import { cursorOffset, cursorRow, firstRowOf, lineAt, linesBetween, type BufferLine } from './buffer-lines.ts'
+import { cursorOffset, cursorRow, firstRowOf, lineAt, linesBetween, type BufferLine } from '../cells/buffer-lines.ts'
 
 /** Each span's `at` counts from the start of `text`. */
 export interface MarkedLine extends BufferLine {

@@ -1,7 +1,7 @@
 import { useEventListener } from '@vueuse/core'
 import type { IMarker, Terminal } from '@xterm/xterm'
 import { onScopeDispose, shallowRef, type Ref } from 'vue'
-import { cursorRow } from './buffer-lines.ts'
+import { cursorRow } from '../cells/buffer-lines.ts'
 import { findAgain, linkByLines, linkInLine, type ScreenLink } from './screen-links.ts'
 import type { SpanIndex } from './span-index.ts'
 import { isModifier } from './use-pointed-link.ts'
