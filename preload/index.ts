@@ -1,26 +1,24 @@
 import { contextBridge, ipcRenderer, webUtils } from 'electron'
-import type { FramePort, LabFrame, WindowFrame } from './contract/frames.ts'
-import { parseFrame } from './contract/json-frames.ts'
+import type { PreloadPort, WindowFrame } from './contract/frames.ts'
 
 /** The only channel between window and shell; both directions carry frames of the contract. */
 const channel = 'orrery:frame'
 /** Distinguishes this page load from the one before a reload, whose responses may still be in flight. */
 const loadId = Math.random()
 
-let handler: ((frame: LabFrame) => void) | undefined
-const early: LabFrame[] = []
+let handler: ((text: string) => void) | undefined
+const early: string[] = []
 ipcRenderer.on(channel, (_event, text: string, recipient: number) => {
   if (recipient !== loadId) return
-  const frame = parseFrame(text)
-  if (handler) handler(frame)
-  else early.push(frame)
+  if (handler) handler(text)
+  else early.push(text)
 })
 
-const port: FramePort = {
+const port: PreloadPort = {
   send: (frame: WindowFrame) => ipcRenderer.send(channel, frame, loadId),
   onFrame: (next) => {
     handler = next
-    for (const frame of early.splice(0)) next(frame)
+    for (const text of early.splice(0)) next(text)
   },
   onState: (tell) => tell('open'),
   pathOf: (file) => webUtils.getPathForFile(file as File),

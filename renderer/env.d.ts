@@ -1,8 +1,8 @@
-import type { FramePort } from '../preload/contract/frames.ts'
+import type { PreloadPort } from '../preload/contract/frames.ts'
 
 declare global {
   interface Window {
     /** Set by Electron's preload. */
-    readonly orrery?: FramePort
+    readonly orrery?: PreloadPort
   }
 }

@@ -28,7 +28,7 @@ export interface BridgeFailure {
   readonly status?: { readonly code?: number; readonly reason?: string; readonly message?: string }
 }
 
-/** The window's end of the connection. Electron's preload exposes exactly this as `window.orrery`. */
+/** The window's end of the connection. */
 export interface FramePort {
   send(frame: WindowFrame): void
   /** Frames that arrive before a handler is set are buffered for it. One handler at a time. */
@@ -38,8 +38,14 @@ export interface FramePort {
    * reopen (after a server restart); the window must then repeat its calls and subscriptions.
    */
   onState(handler: (state: PortState) => void): void
-  /** Only in Electron: the path of a dropped `File`, or '' if it is not on disk. */
-  pathOf?(file: object): string
+}
+
+/** What Electron's preload exposes as `window.orrery`. */
+export interface PreloadPort extends Omit<FramePort, 'onFrame'> {
+  /** Frames arrive as text, because contextBridge copies objects far more slowly than the page parses them. */
+  onFrame(handler: (text: string) => void): void
+  /** The path of a dropped `File`, or '' if it is not on disk. */
+  pathOf(file: object): string
 }
 
 export type PortState = 'connecting' | 'open' | 'closed'

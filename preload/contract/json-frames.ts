@@ -1,5 +1,5 @@
 import type { ApiResponse } from './api.ts'
-import type { FramePort, LabFrame, WindowFrame } from './frames.ts'
+import type { FramePort, LabFrame, PreloadPort, WindowFrame } from './frames.ts'
 
 // All hosts carry frames as JSON. Electron would otherwise clone them, which throws for Vue's proxies and keeps
 // values that a WebSocket drops.
@@ -18,7 +18,11 @@ export function parseFrame(text: string): LabFrame {
   return { ...frame, value: { ...frame.value, body: text.slice(end + 1) } }
 }
 
-/** Makes the frames that the window sends safe for contextBridge. */
-export function jsonPort(port: FramePort): FramePort {
-  return { ...port, send: (frame) => port.send(JSON.parse(frameText(frame)) as WindowFrame) }
+/** Carries frames through contextBridge. */
+export function jsonPort(port: PreloadPort): FramePort {
+  return {
+    ...port,
+    send: (frame) => port.send(JSON.parse(frameText(frame)) as WindowFrame),
+    onFrame: (handler) => port.onFrame((text) => handler(parseFrame(text))),
+  }
 }

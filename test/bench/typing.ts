@@ -45,7 +45,11 @@ async function medianOf(runs: number, measure: () => Promise<number>): Promise<n
 
 async function echo({ app, page }: DesktopLab): Promise<Record<string, number>> {
   let total = 0
-  const { all } = await cpuMs(app.process.child.pid!, async () => {
+  const {
+    all,
+    main,
+    page: inPage,
+  } = await cpuMs(app.process.child.pid!, async () => {
     for (let index = 0; index < keys; index++) {
       const key = 'qwxz'[index % 4]!
       total += await timeOfKey(page, key, `${screen}.endsWith('${key}')`)
@@ -54,7 +58,12 @@ async function echo({ app, page }: DesktopLab): Promise<Record<string, number>> 
     }
   })
   await page.keyboard.press('Control+u')
-  return { "a key's echo (mean ms)": total / keys, "a key's echo (CPU ms)": all / keys }
+  return {
+    "a key's echo (mean ms)": total / keys,
+    "a key's echo (CPU ms)": all / keys,
+    "a key's echo (CPU ms in the lab)": main / keys,
+    "a key's echo (CPU ms in the page)": inPage / keys,
+  }
 }
 
 async function tab(page: Page, pods: number): Promise<Record<string, number>> {

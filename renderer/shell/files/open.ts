@@ -26,7 +26,7 @@ export function openDropped(transfer: DataTransfer): void {
   const report = reportFailure(notOpened)
   const files = [...transfer.files]
   if (files.length === 0) return
-  const paths = files.map((file) => window.orrery?.pathOf?.(file) ?? '')
+  const paths = files.map((file) => window.orrery?.pathOf(file) ?? '')
   if (paths.every(Boolean)) return void call('files.open', { paths }).catch(report)
   // Only entries give a folder's contents, and a file that is not on disk has none.
   const entries = [...transfer.items].flatMap((item) => item.webkitGetAsEntry() ?? [])

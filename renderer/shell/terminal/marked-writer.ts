@@ -68,13 +68,17 @@ export class MarkedWriter {
         }
         const own = data.slice(at, at + length)
         text += inTone(own, mark[2])
-        if (!run || line >= runLinesMax || movesCursor.test(gap)) {
-          const started = (run = [])
-          whenWritten(() => this.#runListeners.forEach((listener) => listener(started)))
-          line = 0
-          lineStart = at
+        if (line >= runLinesMax || movesCursor.test(gap)) run = undefined
+        // A colour alone is no link, so typing and YAML cost the listeners nothing.
+        if (mark[2].type !== 'tone') {
+          if (!run) {
+            const started = (run = [])
+            whenWritten(() => this.#runListeners.forEach((listener) => listener(started)))
+            line = 0
+            lineStart = at
+          }
+          run.push({ line, at: at - lineStart, text: own, meaning: mark[2] })
         }
-        run.push({ line, at: at - lineStart, text: own, meaning: mark[2] })
       } else {
         whenWritten(() => this.#listeners.forEach((listener) => listener(mark[2], isReplay)))
         run = undefined

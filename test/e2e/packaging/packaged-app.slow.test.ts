@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { bridgeOver, type Bridge } from '../../../preload/contract/bridge.ts'
 import type { LabFrame } from '../../../preload/contract/frames.ts'
+import { parseFrame } from '../../../preload/contract/json-frames.ts'
 import type { TerminalTarget } from '../../../preload/contract/terminal.ts'
 import { switchesFor } from '../../../main/desktop/find-electron.mjs'
 import { hasDesktop, launchApp, type DesktopApp } from '../support/desktop-app.ts'
@@ -32,8 +33,11 @@ describe.runIf(installed ?? hasDesktop)('the packaged app', () => {
   async function takeBridge(): Promise<Bridge> {
     const offset = 1_000_000
     let receive: (frame: LabFrame) => void = () => {}
-    await app.page.exposeFunction('toTest', (frame: LabFrame) => receive({ ...frame, id: frame.id - offset }))
-    await app.page.evaluate(`orrery.onFrame((frame) => { if (frame.id > ${offset}) toTest(frame) })`)
+    await app.page.exposeFunction('toTest', (text: string) => {
+      const frame = parseFrame(text)
+      if (frame.id > offset) receive({ ...frame, id: frame.id - offset })
+    })
+    await app.page.evaluate('orrery.onFrame(toTest)')
     return bridgeOver({
       send: (frame) => void app.page.evaluate(`orrery.send(${JSON.stringify({ ...frame, id: frame.id + offset })})`),
       onFrame: (handler) => (receive = handler),
