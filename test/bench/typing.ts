@@ -88,12 +88,17 @@ function createPods(lab: DesktopLab, from: number, to: number): Promise<void> {
   }))
 }
 
-await compareLabs('typing', nodesFor(tableRows), async (lab) => {
-  const { app, page } = lab
+async function prepare({ page }: DesktopLab): Promise<void> {
   await page.locator('.xterm-rows', { hasText: 'root@' }).waitFor()
   await page.locator('.xterm textarea').focus()
   await run(page, "PS1='READY> '")
-  await sleep(10_000)
+  await sleep(15_000)
+}
+
+await compareLabs('3 nodes', '3', async (lab) => {
+  await prepare(lab)
+  // The first round compiles the code.
+  await echo(lab)
   const figures = await echo(lab)
   for (const [from, to] of [
     [0, 10],
@@ -101,14 +106,20 @@ await compareLabs('typing', nodesFor(tableRows), async (lab) => {
   ] as const) {
     await createPods(lab, from, to)
     await sleep(5_000)
-    Object.assign(figures, await tab(page, to))
+    Object.assign(figures, await tab(lab.page, to))
   }
-  await createPods(lab, 1_000, tableRows)
+  return figures
+})
+await compareLabs(`${tableRows} rows`, nodesFor(tableRows), async (lab) => {
+  const { app, page } = lab
+  await prepare(lab)
+  await createPods(lab, 0, tableRows)
   await sleep(15_000)
-  const table = await medianOf(7, async () => {
+  const table = await medianOf(11, async () => {
     await type(page, 'kubectl get pods')
+    // It includes the frames and the garbage collection that follow the prompt.
     return (await cpuMs(app.process.child.pid!, () => timeOfKey(page, 'Enter', atPrompt).then(() => sleep(500)))).all
   })
-  return { ...figures, [`a table of ${tableRows} rows (CPU ms)`]: table }
+  return { 'the table (CPU ms)': table }
 })
 process.exit(0)

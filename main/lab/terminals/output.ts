@@ -9,7 +9,7 @@ const scrollbackPiecesMax = 1_000
 /** How many characters a viewer may have left to draw. Ctrl-C shows only after these, so it is small. */
 const undrawnMax = 8 * 1024
 /** A longer write is sent in pieces, because flow control counts only its text, and not its marks. */
-const pieceLength = 32 * 1024
+const pieceLength = 128 * 1024
 /** Limits for programs that cannot be blocked, such as those behind `kubectl exec`. */
 export const backlogMax = 16 * 1024 * 1024
 export const backlogAfterInterruptMax = 32 * 1024
