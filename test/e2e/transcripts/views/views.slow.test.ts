@@ -18,8 +18,9 @@ useBrowser()
 
 describe.each([
   ['small', small, smallViews, 716],
-  ['crowded', crowded, crowdedViews, 716],
-  ['large', large, largeViews, 716],
+  // A lower picture would leave out the folded workload and the node with a taint.
+  ['crowded', crowded, crowdedViews, 744],
+  ['large', large, largeViews, 744],
   // Tables draw only the rows that fit.
   ['untidy', untidy, untidyViews, 1800],
 ])('the %s lab', (_name, scene, views, height) => {
