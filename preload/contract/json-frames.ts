@@ -18,8 +18,8 @@ export function parseFrame(text: string): LabFrame {
   return { ...frame, value: { ...frame.value, body: text.slice(end + 1) } }
 }
 
-/** Carries frames through contextBridge. */
-export function jsonPort(port: PreloadPort): FramePort {
+/** Carries frames as JSON through contextBridge, or to a worker. */
+export function jsonPort(port: Omit<PreloadPort, 'pathOf'>): FramePort {
   return {
     ...port,
     send: (frame) => port.send(JSON.parse(frameText(frame)) as WindowFrame),

@@ -1,6 +1,6 @@
 import { bridgeOver, type Bridge } from '../../preload/contract/bridge.ts'
-import type { LabFrame, WindowFrame } from '../../preload/contract/frames.ts'
-import { jsonPort, parseFrame } from '../../preload/contract/json-frames.ts'
+import type { WindowFrame } from '../../preload/contract/frames.ts'
+import { jsonPort } from '../../preload/contract/json-frames.ts'
 import { SiteWorker } from '../../preload/contract/site-worker.ts'
 import type { FromLabWorker, ToLabWorker } from '../../preload/contract/site.ts'
 
@@ -13,7 +13,7 @@ export class LabWorker {
   readonly bridge: Bridge
   onSend: (frame: WindowFrame) => void = () => {}
   readonly #worker = new SiteWorker(new URL(SITE_FILES.labWorker, location.href))
-  #onFrame: (frame: LabFrame) => void = () => {}
+  #onFrame: (text: string) => void = () => {}
   #onStopped: () => void = () => {}
   #stopping: Promise<void> | undefined
 
@@ -22,7 +22,7 @@ export class LabWorker {
       const data = event.data as FromLabWorker
       if (data.type === 'stopped') this.#onStopped()
       else if (data.type !== 'frame') report(data)
-      else if (this.isRunning) this.#onFrame(parseFrame(data.text))
+      else if (this.isRunning) this.#onFrame(data.text)
     }
     this.#worker.onerror = ({ message = 'The browser ended a worker.' }) => report({ type: 'failed', message })
     this.post({ type: 'start', launchedAt: Date.now(), hasLink })
