@@ -22,6 +22,16 @@ test('a suggestion needs its permission', async () => {
   expect(entries()).toEqual([])
 })
 
+test('a waiting suggestion is taken back when its permission ends', async () => {
+  const { terminals, id } = await start()
+  const write = vi.spyOn(terminals, 'write')
+  let isAllowed = true
+  const answer = perform(request, () => isAllowed)
+  isAllowed = false
+  await expect(answer).rejects.toThrow('off')
+  expect(write.mock.calls).toEqual([[id, '\x15']])
+})
+
 test('a suggestion names its machine, does not run, and takes no focus', async () => {
   const { terminals, id, entries } = await start()
   terminals.focus()
