@@ -110,8 +110,11 @@ test('a click in the picture, and another view, take the room back', async () =>
 
 test('output that keeps coming gets its rows at once, and does not take them again from the picture', async () => {
   await heights()
-  await run('for n in $(seq 999); do echo line $n; sleep 0.2; done', /line 1\n[^]*line 14/)
+  // It waits after line 14, so that the first line stays in sight however late the test looks.
+  await run('for n in $(seq 999); do echo line $n; sleep 0.2; [ $n = 14 ] && read; done', /line 1\n[^]*line 14/)
   expect([await rows(), (await heights()).length]).toEqual([23, 1])
+  await page.keyboard.press('Enter')
+  await expect.poll(screen, soon).toMatch(/line (?!14$)\d+$/)
   await page.getByRole('main').click({ position: { x: 4, y: 100 } })
   await expect.poll(rows, soon).toBe(8)
   const last = Number(/line (\d+)$/.exec(await screen())![1])

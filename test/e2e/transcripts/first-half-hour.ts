@@ -20,6 +20,12 @@ const nextLessons = foundations.slice(1, 4)
 /** The guide's five questions. */
 const questions = builtInQuestions().filter(({ inGuide }) => inGuide)
 
+/**
+ * A lesson's usual height. An automatic one depends on the real time between two commands, and would decide which words
+ * are in sight. test/e2e/terminal/room.slow.test.ts checks it.
+ */
+const terminalHeight = 228
+
 let host: Host
 let browser: Browser
 let bridge: Bridge
@@ -36,6 +42,7 @@ async function openWindow(): Promise<void> {
   page = await browser.newPage({ viewport: { width: 1366, height: 716 }, reducedMotion: 'reduce', timezoneId: 'UTC' })
   page.setDefaultTimeout(120_000)
   bridge = await host.open(page)
+  await bridge.call('settings.set', { layout: { terminalHeight } })
   bridge.listen('lesson.state', null, (state) => (lesson = state))
   // Painting without a GPU is slow.
   if (!host.sheet) await page.evaluate(() => (document.documentElement.style.opacity = '0'))
