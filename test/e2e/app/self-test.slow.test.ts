@@ -107,7 +107,11 @@ test.runIf(has('posix'))(
       Object.defineProperty(object, name, { value: (...args) => (change(...args), original(...args)) })
     }
     // TLS without version 1.2 and without HTTP/2.
-    before(tls, 'createServer', (options) => Object.assign(options, { minVersion: 'TLSv1.3', ALPNProtocols: ['http/1.1'] }))
+    before(tls, 'createServer', (options) => Object.assign(options, { ALPNProtocols: ['http/1.1'] }))
+    const { setSecureContext } = tls.Server.prototype
+    tls.Server.prototype.setSecureContext = function (options) {
+      return setSecureContext.call(this, { ...options, minVersion: 'TLSv1.3' })
+    }
     // SPDY's headers need a dictionary.
     before(zlib, 'createDeflate', (options) => { if (options?.dictionary) throw new Error('no dictionaries') })
     // A child process's standard input is lost.
