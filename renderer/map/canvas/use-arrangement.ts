@@ -1,6 +1,7 @@
 import { computed, type ComputedRef } from 'vue'
 import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { isSystem } from '../../../main/explain/objects/workloads.ts'
+import { isPictureSqueezed } from '../../shared/stores/picture-room.ts'
 import { arrangements, chooseArrangement, chooseSqueeze, namesAll } from './arrangement.ts'
 import type { Arrangement, Demand, Squeeze } from './arrangement.ts'
 import { fitScale, layOut, type MapInput, type MapLayout } from './layout.ts'
@@ -10,6 +11,8 @@ interface Size {
   readonly width: number
   readonly height: number
 }
+
+type Choice = Size & { readonly arrangement: Arrangement }
 
 /** A line of news under the picture changes its size by less, and is no reason to choose anew. */
 const resizedPx = 80
@@ -35,14 +38,19 @@ export function useArrangement(
   const podsWhere = (isCounted: (pod: ApiObject) => boolean): Demand['pods'] =>
     new Map([...podsByNode()].map(([machine, pods]) => [machine, pods.filter(isCounted)]))
 
-  const choice = computed<Size & { arrangement: Arrangement }>((previous) => {
+  /** The last choice at the picture's own size, to which the map returns when the terminal gives its room back. */
+  let lasting: Choice | undefined
+  const choice = computed<Choice>((previous) =>
+    isPictureSqueezed.value ? choiceAfter(previous) : (lasting = choiceAfter(lasting)),
+  )
+  function choiceAfter(previous: Choice | undefined): Choice {
     const { width, height } = view
     if (!height) return previous ?? { width, height, arrangement: 'orbit' }
     const kept =
       previous && Math.hypot(previous.width - width, previous.height - height) < resizedPx ? previous : undefined
     const arrangement = chooseArrangement({ pods: podsWhere((pod) => !isSystem(pod)), layoutOf }, kept?.arrangement)
     return kept?.arrangement === arrangement ? kept : { width, height, arrangement }
-  })
+  }
   /** What a rollout adds for a while does not count. */
   const isLasting = (pod: ApiObject): boolean =>
     !isSystem(pod) && !pod.metadata.deletionTimestamp && revisionOf(pod)?.age !== 'old'

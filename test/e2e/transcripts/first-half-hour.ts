@@ -21,10 +21,11 @@ const nextLessons = foundations.slice(1, 4)
 const questions = builtInQuestions().filter(({ inGuide }) => inGuide)
 
 /**
- * A lesson's usual height. An automatic one depends on the real time between two commands, and would decide which words
+ * The terminal's usual heights. An automatic one depends on the real time between two commands, and would decide which words
  * are in sight. test/e2e/terminal/room.slow.test.ts checks it.
  */
-const terminalHeight = 228
+const heights = { guide: 168, lesson: 228 }
+const holdHeight = (terminalHeight: number) => bridge.call('settings.set', { layout: { terminalHeight } })
 
 let host: Host
 let browser: Browser
@@ -42,7 +43,6 @@ async function openWindow(): Promise<void> {
   page = await browser.newPage({ viewport: { width: 1366, height: 716 }, reducedMotion: 'reduce', timezoneId: 'UTC' })
   page.setDefaultTimeout(120_000)
   bridge = await host.open(page)
-  await bridge.call('settings.set', { layout: { terminalHeight } })
   bridge.listen('lesson.state', null, (state) => (lesson = state))
   // Painting without a GPU is slow.
   if (!host.sheet) await page.evaluate(() => (document.documentElement.style.opacity = '0'))
@@ -65,6 +65,7 @@ async function expectFixedSeed(): Promise<void> {
 /** Opens a lesson, and calls `visit` on each of its pages. */
 async function readLesson(id: string, visit: (reader: Reader, state: LessonState) => Promise<void>): Promise<void> {
   const reader = new Reader(id === guideId ? 'guide' : `lesson-${nameOf(id)}`, page, bridge, host)
+  await holdHeight(id === guideId ? heights.guide : heights.lesson)
   await bridge.call('lesson.open', { id })
   const { pageIndex: first, pageCount } = await pageIsReady(id)
   if (id !== guideId) await expectFixedSeed()
@@ -94,6 +95,7 @@ function readGuide(): Promise<void> {
 
 async function readDemonstration({ id, answer }: Question): Promise<void> {
   const reader = new Reader(`show-me-${nameOf(id)}`, page, bridge, host)
+  await holdHeight(heights.lesson)
   let seed = 0
   const firstAsked = async () => (await bridge.call('quiz.start', { only: 'guide', seed: ++seed })).round!.asked[0]!
   let asked = await firstAsked()
