@@ -96,10 +96,12 @@ test('the terminal makes room for a command’s output, keeps it for a short one
   const height = async () => (await page.getByRole('region', { name: 'Terminal', exact: true }).boundingBox())!.height
   const screen = () => page.locator('.xterm-rows').innerText()
   const usual = await height()
-  await press('kubectl get pods')
-  await expect.poll(screen, { timeout: 30_000 }).toMatch(/kubectl\sget\spods\s+NAME(.*\sweb-){4}/s)
+  // The guide opens this command's story by itself.
+  await page.locator('.xterm textarea').focus()
   await page.keyboard.type('kubectl get pods,deployments,services\n')
   await expect.poll(height, { timeout: 30_000 }).toBeGreaterThan(usual)
+  await press('kubectl get pods')
+  await expect.poll(screen, { timeout: 30_000 }).toMatch(/kubectl\sget\spods\s+NAME(.*\sweb-){4}/s)
   await page.keyboard.type('echo $((6*7))\n')
   await expect.poll(screen, { timeout: 30_000 }).toMatch(/\n42\n/)
   expect(await height()).toBeGreaterThan(usual)

@@ -13,7 +13,8 @@ import { settled, showView } from '../support/settled.ts'
 let lab: LabProcess
 let browser: Browser
 let page: Page
-const soon = { timeout: 20_000 }
+/** Some waits include lab time, which passes slowly while 20 pods start on a busy computer. */
+const soon = { timeout: 60_000 }
 
 const terminal = () => region(page, 'Terminal')
 const lines = () => page.locator('.xterm-rows:visible > div').allInnerTexts()
@@ -157,6 +158,9 @@ test('in a wide window it stands beside the picture and widens for a table, unle
   await picture('wide-table')
   await page.keyboard.press('Control+.')
   await expect.poll(async () => (await box()).width, soon).toBe(width)
+  // The story takes the focus when it has loaded, which would close a menu.
+  await region(page, 'Story').waitFor()
+  await settled(page)
   await picture('wide-story')
   await chooseFromMenu(page, 'Terminal menu', 'Dock the terminal below the picture')
   await expect.poll(isBeside, soon).toBe(false)

@@ -2,10 +2,18 @@ import { onScopeDispose, watch } from 'vue'
 import { useCommands } from '../../../shared/stores/commands.ts'
 import { useLesson } from '../../../shared/stores/lessons.ts'
 import { useNavigation } from '../../../shared/stores/navigation.ts'
+import { useShells } from '../../../shared/stores/shells.ts'
 import { useSubject } from '../../../shared/stores/subject.ts'
 import { useTerminalRoom } from './store.ts'
 
 const picture = 'main, .captions, .filled > .window-panel'
+
+const isTyping = (event: Event): boolean =>
+  event instanceof KeyboardEvent &&
+  !event.ctrlKey &&
+  !event.metaKey &&
+  event.target instanceof Element &&
+  event.target.closest('.xterm') !== null
 
 /** Gives the terminal's room back when the user turns to the picture. The inspector has its own, so it does not count. */
 export function useTurnToPicture(): void {
@@ -13,12 +21,23 @@ export function useTurnToPicture(): void {
   const lesson = useLesson()
   const navigation = useNavigation()
   const room = useTerminalRoom()
+  const shells = useShells()
   const subject = useSubject()
 
+  /** A lesson opens and closes a command's story by itself, which must not take the room from that command's output. */
+  let hasActedSinceCommand = true
+  const followView = (): void => void ((hasActedSinceCommand || !lesson.state) && room.turnToPicture())
+  watch(
+    () => shells.lastRun,
+    () => (hasActedSinceCommand = false),
+    { flush: 'sync' },
+  )
+
   const lastFault = (): string | undefined => commands.everything.find(({ origin }) => origin === 'fault')?.id
-  watch([() => navigation.visits, () => lesson.state?.pageIndex, lastFault], () => room.turnToPicture())
+  watch([() => lesson.state?.pageIndex, lastFault], () => room.turnToPicture())
+  watch(() => navigation.visits, followView)
   watch([() => subject.isOpen, () => navigation.filled], ([isOpen, filled], [wasOpen, wasFilled]) => {
-    if ((isOpen && !wasOpen) || (filled && filled !== wasFilled)) room.turnToPicture()
+    if ((isOpen && !wasOpen) || (filled && filled !== wasFilled)) followView()
   })
 
   const listening = new AbortController()
@@ -28,5 +47,10 @@ export function useTurnToPicture(): void {
       ({ target }) => target instanceof Element && target.closest(picture) && room.turnToPicture(),
       { capture: true, signal: listening.signal },
     )
+  for (const type of ['pointerdown', 'keydown'])
+    window.addEventListener(type, (event) => void (hasActedSinceCommand ||= !isTyping(event)), {
+      capture: true,
+      signal: listening.signal,
+    })
   onScopeDispose(() => listening.abort())
 }
