@@ -3,6 +3,7 @@ import type { DebuggerCalls, DebuggerStreams } from '../../preload/contract/debu
 import type { EtcdCalls } from '../../preload/contract/etcd.ts'
 import type { FaultCalls } from '../../preload/contract/faults.ts'
 import type { ImageCalls, ImageStreams } from '../../preload/contract/images.ts'
+import type { ManifestCalls } from '../../preload/contract/manifest-check.ts'
 import type { ObserveCalls, ObserveStreams } from '../../preload/contract/observe.ts'
 import type { PacketCalls } from '../../preload/contract/packet.ts'
 import type { ArgumentOf, EventOf, ResultOf } from '../../preload/contract/services.ts'
@@ -26,6 +27,7 @@ import { bounded } from './bounded.node.ts'
 import { sendOnce, stream, watch } from './api-service.node.ts'
 import { debuggerService } from './debugger-service.node.ts'
 import { readEtcd, readHistory } from './etcd-service.node.ts'
+import { manifestCalls } from './manifest-service.node.ts'
 import { withMask } from './masked-streams.node.ts'
 import { idleMonitorOf, waking, withPace } from './paced-streams.node.ts'
 import { listenTime, listenTimeline, timeCalls } from './time-service.node.ts'
@@ -43,6 +45,7 @@ type ThreadCalls = ApiCalls &
   ComponentHealthCalls &
   FaultCalls &
   ImageCalls &
+  ManifestCalls &
   PacketCalls &
   TrafficCalls &
   RoutingCalls
@@ -92,6 +95,7 @@ export function threadServices(cluster: Cluster): ThreadServices {
         tracePacket(cluster, request).then(({ call, ...path }) => ({ ...path, preview: previewCall(cluster, call) })),
       'images.findMissing': ({ images }) => cluster.images.findMissing(images),
       'images.setPlaceholder': (choice) => (cluster.images.choose(choice), null),
+      ...manifestCalls(cluster),
       ...timeCalls(cluster),
       'time.healthAt': ({ at }) =>
         health.history.at(Math.min(bounded(at, 0, Number.MAX_SAFE_INTEGER), cluster.kernel.now())),

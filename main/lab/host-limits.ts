@@ -30,6 +30,7 @@ const groupNeeds: Readonly<Record<GroupOf<CallName>, HostFeature | null>> = {
   images: null,
   lab: null,
   lesson: null,
+  manifest: null,
   observe: null,
   packet: null,
   picture: null,

@@ -119,6 +119,7 @@ export function labServices(
       'etcd.history': relayCall('etcd.history'),
       'observe.callStory': relayCall('observe.callStory'),
       'observe.line': relayCall('observe.line'),
+      'manifest.check': (question) => (current.lab.options.exam ? [] : thread().call('manifest.check', question)),
       'observe.rootOf': relayCall('observe.rootOf'),
       // A note from a task's set-up could name the fault.
       'observe.noteList': () => (current.lab.options.exam ? noNotes : thread().call('observe.noteList', null)),

@@ -21,6 +21,7 @@ import type { HelpCalls } from './help.ts'
 import type { HintStreams } from './hints.ts'
 import type { LabCalls, LabStreams } from './lab.ts'
 import type { LessonCalls, LessonStreams, ReopenCalls } from './lessons.ts'
+import type { ManifestCalls } from './manifest-check.ts'
 import type { ObserveCalls, ObserveStreams } from './observe.ts'
 import type { PacketCalls } from './packet.ts'
 import type { PictureCalls, PictureStreams } from './picture.ts'
@@ -65,6 +66,7 @@ export interface Calls
     CheckpointCalls,
     TrashCalls,
     LessonCalls,
+    ManifestCalls,
     SettingsCalls,
     FaultCalls,
     FileCalls,

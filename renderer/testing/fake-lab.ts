@@ -168,6 +168,7 @@ export function fakeLab(
       'observe.noteList': () => ({ entries: [], dropped: 0 }),
       'observe.callStory': () => null,
       'observe.line': () => null,
+      'manifest.check': () => [],
       'observe.rootOf': ({ spanId }) => ({ rootId: spanId }),
       'packet.trace': ({ machine, pod, name, port, protocol }) => {
         requestLog.push(`packet ${protocol} ${pod ?? machine} ${name}:${port}`)

@@ -5,7 +5,6 @@ import { findingsOf } from '../diagnosis/findings.ts'
 import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 import type { CommandRun } from '../../node-commands/host/line-reports.ts'
 import { invisible, withFullStop, type Advice } from './base/advice.ts'
-import { ClusterState } from './base/cluster-state.ts'
 import { failedCallsSince } from './base/line-calls.ts'
 import { NodeFiles } from './base/node-files.ts'
 import type { Scene, Write } from './base/scene.ts'
@@ -14,6 +13,8 @@ import { placeholderLog } from './kubectl/pods.ts'
 import { remedyAdvice } from './kubectl/remedies.ts'
 import { kubectlRun } from './kubectl/run.ts'
 import { programOf } from '../../node/runtime/processes/user-commands.ts'
+import type { ClusterState } from './base/cluster-state.ts'
+import { clusterStateOf } from './hinted-state.ts'
 import { isWorthExamining, mayMissAim, mayShowWait, type FinishedLine, type HintedCluster } from './line-log.ts'
 import { missedAim, reachingAim, wrongExec } from './outcome/outcome.ts'
 import { emptyVariable, shellMistake } from './outcome/shell.ts'
@@ -120,13 +121,8 @@ async function unmaskedHint(
     const correction = hasWritten ? undefined : offered(line, quotes.correction)
     return { machine, commandId: suspects[0]?.commandId, topic: 'syntax', text: withFullStop(quotes.text), correction }
   }
-  const machines = [...cluster.nodes.values()].map(({ spec }) => ({
-    name: spec.name,
-    address: spec.address,
-    isControlPlane: spec.role === 'control-plane',
-  }))
   const findings = findingsOf(snapshot)
-  const state = new ClusterState(snapshot, cluster.load.objects.kinds(), machines, cluster.options.spec.clusterDomain)
+  const state = clusterStateOf(cluster, snapshot)
   const typedOf = (run: CommandRun): TypedCommand | undefined => commandFor(commands, run.argv)
   const sceneOf = (run: CommandRun, typed = typedOf(run)): Scene => ({
     ...run,
