@@ -14,6 +14,7 @@ import {
   lineNumbers,
 } from '@codemirror/view'
 import { onBeforeUnmount, onMounted, shallowRef, useTemplateRef, watch } from 'vue'
+import type { ManifestMistake } from '../../../preload/contract/manifest-check.ts'
 import { useDiscovery } from '../../shared/api/discovery.ts'
 import { coalesce } from '../../shared/api/shared.ts'
 import { isThirdLevel } from '../../shared/design/keys.ts'
@@ -24,8 +25,24 @@ import { syntaxErrors } from './syntax-errors.ts'
 import { theme } from './theme.ts'
 import { fieldRange } from './field-range.ts'
 
-/** A YAML editor with completion and help for the field at the cursor. `plain` is for other text files, and `field` is selected. */
-const props = defineProps<{ plain?: boolean; readOnly?: boolean; field?: string | undefined }>()
+/** A YAML editor with completion and help for the field at the cursor. The slot `empty` is shown while the text is blank. */
+const props = defineProps<{
+  /** The text is not YAML. */
+  plain?: boolean
+  readOnly?: boolean
+  /** The path of a field to select. */
+  field?: string | undefined
+  /** The line to put the cursor on, from 1. */
+  line?: number | undefined
+  /** For objects that name none. */
+  namespace?: string | undefined
+  /** The text that an edit of a live object began with. */
+  base?: string | undefined
+  /** The text is YAML, but is not for `kubectl apply`. */
+  syntaxOnly?: boolean
+  /** Their offsets refer to the text as it is when they are set. */
+  refusals?: readonly ManifestMistake[] | undefined
+}>()
 const text = defineModel<string>({ required: true })
 const emit = defineEmits<{ save: []; review: [] }>()
 const discovery = useDiscovery()
@@ -134,6 +151,7 @@ defineExpose({ focus: (): void => view?.focus() })
 <template>
   <div class="yaml-editor">
     <div ref="host" class="host" @keydown.capture="keepFromKeymaps" />
+    <slot v-if="!/\S/.test(text)" name="empty" />
     <section v-if="!plain" class="help selectable" aria-label="Field help" tabindex="0">
       <template v-if="help">
         <p>
