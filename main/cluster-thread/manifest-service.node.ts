@@ -13,5 +13,6 @@ export function manifestCalls(cluster: Cluster): Pick<ThreadServices['calls'], k
       ])
       return checkManifest(clusterStateOf(cluster, labSnapshot(cluster)), question)
     },
+    'manifest.placeRefusal': () => [],
   }
 }

@@ -120,6 +120,8 @@ export function labServices(
       'observe.callStory': relayCall('observe.callStory'),
       'observe.line': relayCall('observe.line'),
       'manifest.check': (question) => (current.lab.options.exam ? [] : thread().call('manifest.check', question)),
+      'manifest.placeRefusal': (question) =>
+        current.lab.options.exam ? [] : thread().call('manifest.placeRefusal', question),
       'observe.rootOf': relayCall('observe.rootOf'),
       // A note from a task's set-up could name the fault.
       'observe.noteList': () => (current.lab.options.exam ? noNotes : thread().call('observe.noteList', null)),

@@ -50,6 +50,22 @@ export interface ManifestRefusal {
   readonly auditId?: string | undefined
 }
 
+/** Returns the message of a Status, or a body that is only text. */
+export function serverMessageOf({ status }: ManifestRefusal): string | undefined {
+  const message: unknown = (status as { message?: unknown } | null | undefined)?.message ?? status
+  return typeof message === 'string' && message !== '' ? message : undefined
+}
+
+export const unexplainedRefusal = 'The API server refused this object.'
+
+/** What is left of a mistake where diagnoses are hidden. */
+export function mistakeWithoutDiagnosis(mistake: ManifestMistake): ManifestMistake | undefined {
+  if (mistake.topic === 'syntax') return mistake
+  const { from, to, type, severity, rule, serverMessage } = mistake
+  const text = rule ?? (serverMessage === undefined ? undefined : unexplainedRefusal)
+  return text === undefined ? undefined : { from, to, type, severity, topic: 'syntax', text, serverMessage }
+}
+
 export interface ManifestCalls {
   /**
    * Finds mistakes, in the order of the text. It sends no request, so it writes nothing and calls no webhook.
@@ -57,6 +73,11 @@ export interface ManifestCalls {
    */
   'manifest.check': {
     readonly argument: ManifestText & { readonly syntaxOnly?: boolean }
+    readonly result: readonly ManifestMistake[]
+  }
+  /** Finds the lines for which the API server has refused an object of the text. It only reads. An exam finds none. */
+  'manifest.placeRefusal': {
+    readonly argument: ManifestText & { readonly refusal: ManifestRefusal }
     readonly result: readonly ManifestMistake[]
   }
 }

@@ -169,6 +169,7 @@ export function fakeLab(
       'observe.callStory': () => null,
       'observe.line': () => null,
       'manifest.check': () => [],
+      'manifest.placeRefusal': () => [],
       'observe.rootOf': ({ spanId }) => ({ rootId: spanId }),
       'packet.trace': ({ machine, pod, name, port, protocol }) => {
         requestLog.push(`packet ${protocol} ${pod ?? machine} ${name}:${port}`)

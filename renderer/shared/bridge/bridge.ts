@@ -3,6 +3,8 @@ import { BridgeError, type Bridge } from '../../../preload/contract/bridge.ts'
 import type { ArgumentOf, CallName, Calls, ResultOf } from '../../../preload/contract/services.ts'
 import { changingCalls } from './availability.ts'
 import { soughtAt, viewAt } from './past.ts'
+import { withheldResults } from './withheld/results.ts'
+import { withholdsDiagnoses } from './withheld/visible-part.ts'
 
 /** Returns the user's answer if the call needs one. */
 type CallGuard = (name: CallName, argument: unknown) => Promise<void> | undefined
@@ -45,5 +47,7 @@ export function callUnasked<N extends CallName>(name: N, argument: ArgumentOf<Ca
   }
   // A chapter gives way to the present, where the change happens.
   if (isChange) viewAt(undefined)
-  return bridge().call(name, argument)
+  const result = bridge().call(name, argument)
+  const withheld = withheldResults[name]
+  return withheld ? result.then((whole) => (withholdsDiagnoses.value ? withheld(whole) : whole)) : result
 }
