@@ -39,6 +39,8 @@ export interface RemoteState {
   readonly version: string
   /** The only namespace that is listed; '' for all. */
   readonly namespace: string
+  /** The namespace that kubectl uses with this context. */
+  readonly contextNamespace: string
   /** The user may not list pods in all namespaces. */
   readonly restricted: boolean
   /** The server's identity is not verified. */

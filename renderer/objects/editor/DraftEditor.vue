@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, onBeforeUnmount, ref, shallowRef, useTemplateRef, watch } from 'vue'
+import type { ManifestMistake } from '../../../preload/contract/manifest-check.ts'
 import { useDiscovery } from '../../shared/api/discovery.ts'
 import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
@@ -13,6 +14,7 @@ import { vFocus } from '../../shared/design/v-focus.ts'
 import { askFirst, waysBack } from '../../shared/stores/confirmation.ts'
 import { apply, dryRun, type Change } from './apply.ts'
 import ChangeList from './ChangeList.vue'
+import { useCurrentNamespace } from './current-namespace.ts'
 import { draftKey, drafts, setDraft, unstored, useDraftText, type DraftSource } from './drafts.ts'
 import YamlEditor from './YamlEditor.vue'
 
@@ -26,6 +28,8 @@ const props = defineProps<{
   /** The file is not for `kubectl apply`, although it may be YAML. */
   saveOnly?: boolean
   field?: string | undefined
+  line?: number | undefined
+  refusals?: readonly ManifestMistake[] | undefined
 }>()
 const emit = defineEmits<{ save: []; applied: [objects: readonly ApiObject[]]; discarded: [] }>()
 const { writesFromNow } = useCommands()
@@ -34,6 +38,7 @@ const editor = useTemplateRef('editor')
 
 const key = draftKey(props.source)
 const text = useDraftText(props.source, () => props.saved)
+const namespace = useCurrentNamespace(props.source.type.endsWith('file') ? 'file' : 'draft')
 const changes = shallowRef<readonly Change[]>()
 const errors = shallowRef<readonly string[]>([])
 const busy = ref(false)
@@ -129,9 +134,16 @@ defineExpose({ edit, review })
       v-model="text"
       :plain="plain"
       :field="field"
+      :line="line"
+      :namespace="namespace"
+      :base="base"
+      :syntax-only="saveOnly"
+      :refusals="refusals"
       @save="emit('save')"
       @review="review"
-    />
+    >
+      <template #empty><slot name="empty" /></template>
+    </YamlEditor>
     <ChangeList v-if="changes" :changes="changes" />
     <div v-if="errors.length" class="error selectable" role="alert" tabindex="0">
       <p v-for="(error, index) in errors" :key="index">

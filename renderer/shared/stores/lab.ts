@@ -56,6 +56,8 @@ export const useLab = defineStore('lab', () => {
     remote,
     /** The only namespace whose objects are listed, if there is such a limit. */
     scope,
+    /** The namespace of the real cluster's context. */
+    contextNamespace: computed(() => remote.value?.contextNamespace),
     /** Whether the lists include this namespace. */
     covers: (namespace: string | undefined): boolean => !scope.value || !namespace || namespace === scope.value,
     /** Secrets reach the window without their values and annotations. */

@@ -50,6 +50,7 @@ export class Connection {
       status: 'connecting',
       version: '',
       namespace,
+      contextNamespace: context.summary.namespace || 'default',
       restricted: false,
       insecure: isInsecure(context),
       writable: false,
