@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { componentDeclarations, type ComponentName } from '../../../preload/contract/components.ts'
-import CauseText from '../../objects/diagnosis/CauseText.vue'
+import CauseText from '../../shared/design/CauseText.vue'
 import { useChangeSearches } from '../../objects/diagnosis/change-searches.ts'
 import CheckedList from '../../objects/diagnosis/CheckedList.vue'
 import FindingFix from '../../objects/diagnosis/FindingFix.vue'

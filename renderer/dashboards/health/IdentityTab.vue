@@ -2,7 +2,7 @@
 import { SquareTerminal } from '@lucide/vue'
 import { computed } from 'vue'
 import type { ComponentName } from '../../../preload/contract/components.ts'
-import CauseText from '../../objects/diagnosis/CauseText.vue'
+import CauseText from '../../shared/design/CauseText.vue'
 import { useLatest } from '../../shared/bridge/stream.ts'
 import { commandText } from '../../../main/text/shell-command.ts'
 import CommandHint from '../../shared/components/CommandHint.vue'

@@ -10,7 +10,7 @@ import { clockText } from '../../../main/text/time.ts'
 import ShowCallButton from '../../shared/components/ShowCallButton.vue'
 import PodLink from './PodLink.vue'
 import { problemOfTraffic } from '../../../main/explain/diagnosis/traffic-problems.ts'
-import CauseText from '../../objects/diagnosis/CauseText.vue'
+import CauseText from '../../shared/design/CauseText.vue'
 import { countedProblems } from '../../objects/diagnosis/counted-problems.ts'
 
 /** Set `links` to false for results from a lab that the window is not showing. */

@@ -12,7 +12,7 @@ import {
 } from 'reka-ui'
 import type { ExamPoint } from '../../../preload/contract/exam.ts'
 import type { PointPicture } from '../../../preload/contract/point-picture.ts'
-import CauseText from '../../objects/diagnosis/CauseText.vue'
+import CauseText from '../../shared/design/CauseText.vue'
 import PathBox from '../../objects/pictures/files/PathBox.vue'
 import CallPicture from '../../shared/components/storyboard/CallPicture.vue'
 import PointFound from './PointFound.vue'

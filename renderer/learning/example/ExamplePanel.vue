@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { X } from '@lucide/vue'
 import { computed, ref, shallowRef } from 'vue'
-import CauseText from '../../objects/diagnosis/CauseText.vue'
+import CauseText from '../../shared/design/CauseText.vue'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { hostHas } from '../../shared/bridge/host.ts'

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { literal } from '../../../main/text/marked-text.ts'
 import type { CheckLine } from '../../../preload/contract/lessons.ts'
-import CauseText from '../../objects/diagnosis/CauseText.vue'
+import CauseText from '../../shared/design/CauseText.vue'
 import { useNotice } from '../../shared/stores/notices.ts'
 
 /** What a failed check found. The cause follows, unless another place or one of the `earlier` lines gives it. */

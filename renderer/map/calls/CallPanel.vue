@@ -5,7 +5,7 @@ import type { Application, Call, CallStop, Card } from '../../../main/explain/ap
 import { placeSeenCalls } from '../../../main/explain/application/seen.ts'
 import type { Snapshot } from '../../../main/explain/diagnosis/snapshot.ts'
 import { openTrafficDialog } from '../../experiments/traffic/actions.ts'
-import CauseText from '../../objects/diagnosis/CauseText.vue'
+import CauseText from '../../shared/design/CauseText.vue'
 import DiagnosisGate from '../../objects/diagnosis/DiagnosisGate.vue'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import ObjectLink from '../../shared/components/ObjectLink.vue'

@@ -8,7 +8,7 @@ import { draftPolicies, type PolicyDraft } from '../../../main/explain/applicati
 import type { Snapshot } from '../../../main/explain/diagnosis/snapshot.ts'
 import { keyOf } from '../../../main/explain/objects/object.ts'
 import { counted } from '../../../main/text/number.ts'
-import CauseText from '../../objects/diagnosis/CauseText.vue'
+import CauseText from '../../shared/design/CauseText.vue'
 import DiagnosisGate from '../../objects/diagnosis/DiagnosisGate.vue'
 import { objectsMax } from '../../objects/editor/manifest.ts'
 import { openManifest } from '../../objects/editor/new-manifest.ts'

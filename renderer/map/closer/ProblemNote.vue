@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { findingId } from '../../../main/explain/diagnosis/brief.ts'
 import type { Diagnosis } from '../../../main/explain/diagnosis/diagnosis.ts'
-import CauseText from '../../objects/diagnosis/CauseText.vue'
+import CauseText from '../../shared/design/CauseText.vue'
 import ReasonLabel from '../../objects/diagnosis/ReasonLabel.vue'
 import { useNotice } from '../../shared/stores/notices.ts'
 

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { findingId } from '../../../main/explain/diagnosis/brief.ts'
 import { componentDeclarations, viewOfComponent } from '../../../preload/contract/components.ts'
-import CauseText from '../../objects/diagnosis/CauseText.vue'
+import CauseText from '../../shared/design/CauseText.vue'
 import { useComponents } from '../../shared/stores/components.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useNotice } from '../../shared/stores/notices.ts'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import CauseText from '../../objects/diagnosis/CauseText.vue'
+import CauseText from '../../shared/design/CauseText.vue'
 import CommandHint from '../../shared/components/CommandHint.vue'
 import { clockText } from '../../../main/text/time.ts'
 import { useComponents } from '../../shared/stores/components.ts'

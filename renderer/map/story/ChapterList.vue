@@ -4,7 +4,7 @@ import { actorParts } from '../../../main/explain/story/share/actor-parts.ts'
 import type { Chapter } from '../../../preload/contract/story.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
-import CauseText from '../../objects/diagnosis/CauseText.vue'
+import CauseText from '../../shared/design/CauseText.vue'
 import HopLeads from './HopLeads.vue'
 
 /** Chapters' sentences. Only those of the path have numbers, and end with what comes next. */

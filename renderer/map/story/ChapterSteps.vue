@@ -6,7 +6,7 @@ import { soughtAt } from '../../shared/bridge/past.ts'
 import { useLatest } from '../../shared/bridge/stream.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
-import CauseText from '../../objects/diagnosis/CauseText.vue'
+import CauseText from '../../shared/design/CauseText.vue'
 import CommandAnatomy from './CommandAnatomy.vue'
 import StepDetail from './StepDetail.vue'
 

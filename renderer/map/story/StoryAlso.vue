@@ -3,7 +3,7 @@ import { ChevronDown, ChevronRight } from '@lucide/vue'
 import { ref, watch } from 'vue'
 import type { Aside } from '../../../preload/contract/story.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
-import CauseText from '../../objects/diagnosis/CauseText.vue'
+import CauseText from '../../shared/design/CauseText.vue'
 import ChapterList from './ChapterList.vue'
 
 /** What happened beside the path. It is closed until the reader opens it, or goes to one of its chapters. */

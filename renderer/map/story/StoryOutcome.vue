@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useTemplateRef, watch } from 'vue'
 import type { Outcome } from '../../../preload/contract/story.ts'
-import CauseText from '../../objects/diagnosis/CauseText.vue'
+import CauseText from '../../shared/design/CauseText.vue'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
 

@@ -3,7 +3,7 @@ import { ChevronRight, CircleHelp } from '@lucide/vue'
 import { reactive, ref } from 'vue'
 import { keyOf } from '../../../main/explain/objects/object.ts'
 import { detailsOf, originText, type AssumedEntry } from '../../../main/explain/problems/assumed/lines.ts'
-import CauseText from './CauseText.vue'
+import CauseText from '../../shared/design/CauseText.vue'
 import SuspectText from './SuspectText.vue'
 
 defineProps<{ entries: readonly AssumedEntry[] }>()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { unknownPart } from '../../../main/explain/diagnosis/brief.ts'
 import { capitalized } from '../../../preload/contract/letter-case.ts'
-import CauseText from './CauseText.vue'
+import CauseText from '../../shared/design/CauseText.vue'
 
 /** For a symptom whose cause was not found. With a suspect, the cause is likely and not proven. */
 defineProps<{ checked: readonly string[]; hasSuspect?: boolean; isSymptom?: boolean }>()

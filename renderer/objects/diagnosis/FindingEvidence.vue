@@ -7,7 +7,7 @@ import { identityOf, referenceTo, type ApiObject } from '../../../main/explain/o
 import DashboardLink from '../../shared/components/DashboardLink.vue'
 import ObjectLink from '../../shared/components/ObjectLink.vue'
 import MoreItems from '../../shared/design/MoreItems.vue'
-import CauseText from './CauseText.vue'
+import CauseText from '../../shared/design/CauseText.vue'
 import CheckedList from './CheckedList.vue'
 import FindingHistory from './FindingHistory.vue'
 import FixCommands from './FixCommands.vue'

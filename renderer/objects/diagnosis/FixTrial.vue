@@ -5,7 +5,7 @@ import type { Fix } from '../../../main/explain/diagnosis/brief.ts'
 import { counted } from '../../../main/text/number.ts'
 import { trialLimits } from '../../../preload/contract/fixes.ts'
 import { useTime } from '../../shared/stores/time.ts'
-import CauseText from './CauseText.vue'
+import CauseText from '../../shared/design/CauseText.vue'
 import ExperimentResult from './ExperimentResult.vue'
 import { isRunning, type Trial } from './fix-trials.ts'
 

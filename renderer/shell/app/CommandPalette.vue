@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { DialogContent, DialogDescription, DialogOverlay, DialogPortal, DialogRoot, DialogTitle } from 'reka-ui'
 import { computed, nextTick, ref, watch } from 'vue'
-import CauseText from '../../objects/diagnosis/CauseText.vue'
+import CauseText from '../../shared/design/CauseText.vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import type { PaletteEntry } from '../../shared/design/palette-entry.ts'
 import { askFirst } from '../../shared/stores/confirmation.ts'

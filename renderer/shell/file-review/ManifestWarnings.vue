@@ -4,7 +4,7 @@ import { computed } from 'vue'
 import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { previewWarnings, type Warning } from '../../../main/explain/diagnosis/preview.ts'
 import type { TextMask } from '../../../main/api/machinery/masking/text-mask.ts'
-import CauseText from '../../objects/diagnosis/CauseText.vue'
+import CauseText from '../../shared/design/CauseText.vue'
 import { useSnapshot } from '../../objects/diagnosis/use-snapshot.ts'
 
 /** What Problems would list once the objects are applied, as far as it shows before anything runs. */

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { X } from '@lucide/vue'
-import CauseText from '../../objects/diagnosis/CauseText.vue'
+import CauseText from '../../shared/design/CauseText.vue'
 
 /** One of Orrery's own lines under the terminal: a mark, a sentence and an action. */
 defineProps<{ text: string }>()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { findingId } from '../../../../main/explain/diagnosis/brief.ts'
 import { useNotice } from '../../../shared/stores/notices.ts'
-import CauseText from '../../diagnosis/CauseText.vue'
+import CauseText from '../../../shared/design/CauseText.vue'
 import type { Diagnosis } from '../../../../main/explain/diagnosis/diagnosis.ts'
 import SuspectList from '../../diagnosis/SuspectList.vue'
 

@@ -12,7 +12,7 @@ import type { ObjectReference } from '../../../../main/explain/objects/object.ts
 import { maskedData } from '../../../../main/explain/objects/secret-mask.ts'
 import { counted } from '../../../../main/text/number.ts'
 import { clockText } from '../../../../main/text/time.ts'
-import CauseText from '../../diagnosis/CauseText.vue'
+import CauseText from '../../../shared/design/CauseText.vue'
 import FindingFix from '../../diagnosis/FindingFix.vue'
 import FixCommands from '../../diagnosis/FixCommands.vue'
 import { useSnapshot } from '../../diagnosis/use-snapshot.ts'

@@ -16,7 +16,7 @@ import { useDiagnosisVisibility } from '../../../shared/stores/diagnosis-visibil
 import { useNotice } from '../../../shared/stores/notices.ts'
 import { usePictureParts } from '../../../shared/stores/picture-parts.ts'
 import { captionOf } from '../../diagnosis/caption.ts'
-import CauseText from '../../diagnosis/CauseText.vue'
+import CauseText from '../../../shared/design/CauseText.vue'
 import DiagnosisGate from '../../diagnosis/DiagnosisGate.vue'
 import PartialNotice from '../../parts/PartialNotice.vue'
 import { scalarText } from '../../parts/scalar-text.ts'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useMutationObserver } from '@vueuse/core'
 import { computed, onMounted, shallowRef, useTemplateRef } from 'vue'
-import CauseText from '../../../objects/diagnosis/CauseText.vue'
+import CauseText from '../../../shared/design/CauseText.vue'
 import { onResize } from '../../../shared/design/on-resize.ts'
 import { linkClick } from '../link-click.ts'
 import { placeBeside, type LinkBoxes } from './link-boxes.ts'
