@@ -9,9 +9,9 @@ import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { buildCommand } from '../../../main/text/build-command.ts'
-import Dashboard from '../../shared/design/Dashboard.vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import { vFocus } from '../../shared/design/v-focus.ts'
+import DocumentFrame from './DocumentFrame.vue'
 import DraftEditor from './DraftEditor.vue'
 import { draftKey, drafts, nodeFileOf, setDraft, shortName, type DraftSource } from './drafts.ts'
 import { isManifestFile } from './manifest.ts'
@@ -117,7 +117,8 @@ onMounted(async () => {
 </script>
 
 <template>
-  <Dashboard class="document" :title="shortName(source)" :sentence="sentence" @focusin="refresh">
+  <DocumentFrame :title="shortName(source)" :sentence="sentence" @focusin="refresh">
+    <template #start><slot /></template>
     <template v-if="saved !== undefined && !lab.remote" #tools>
       <form v-if="newPath !== undefined" @submit.prevent="write(newPath.trim())" @keydown.esc.stop="cancel">
         <input v-model="newPath" v-focus class="field" aria-label="File name" required spellcheck="false" />
@@ -135,7 +136,6 @@ onMounted(async () => {
     <DraftEditor
       v-if="saved !== undefined"
       ref="editor"
-      class="frame"
       :source="source"
       :saved="saved"
       :command="command"
@@ -147,24 +147,16 @@ onMounted(async () => {
     />
     <EmptyState v-else-if="readError" title="The file cannot be opened">{{ readError }}</EmptyState>
     <EmptyState v-else title="Reading the file" busy />
-  </Dashboard>
+  </DocumentFrame>
 </template>
 
 <style scoped>
-.document {
-  overflow-wrap: anywhere;
-}
 form {
   display: flex;
   gap: 6px;
 }
 .failure {
+  padding: 4px var(--space-4);
   color: var(--danger);
-}
-.frame {
-  border: 1px solid var(--hairline);
-  border-radius: var(--radius-large);
-  background: var(--depth-1);
-  overflow: auto;
 }
 </style>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { Plus } from '@lucide/vue'
+import { PanelLeft, Plus } from '@lucide/vue'
 import { computed, ref, shallowRef, watch } from 'vue'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
@@ -31,6 +31,9 @@ const source = computed<DraftSource | undefined>((previous) => {
   return previous && draftKey(previous) === name ? previous : drafts.get(name)
 })
 const openKey = computed(() => source.value && draftKey(source.value))
+/** In a narrow view, the list folds away while a document is open. */
+const isListUnfolded = ref(false)
+watch(openKey, () => (isListUnfolded.value = false))
 const groups = computed(() =>
   [
     { title: 'Lesson files', sources: lessonFiles.value.map(nodeFileSource) },
@@ -59,7 +62,7 @@ watch([openKey, () => lab.connected, () => lab.state?.phase], list, { immediate:
 </script>
 
 <template>
-  <div class="editor" @pointerenter="list">
+  <div class="editor" :class="{ folds: source && !isListUnfolded }" @pointerenter="list">
     <nav aria-label="Files and drafts">
       <button class="button" @click="openNewManifest()" @focus="list"><Plus :size="13" />New manifest</button>
       <section v-for="group in groups" :key="group.title" :aria-label="group.title">
@@ -78,7 +81,11 @@ watch([openKey, () => lab.connected, () => lab.state?.phase], list, { immediate:
       </section>
       <p v-if="error" class="third">The workspace cannot be listed: {{ error }}</p>
     </nav>
-    <DocumentPane v-if="source" :key="draftKey(source)" :source="source" />
+    <DocumentPane v-if="source" :key="draftKey(source)" :source="source">
+      <button class="button files" :aria-expanded="isListUnfolded" @click="isListUnfolded = !isListUnfolded">
+        <PanelLeft :size="13" aria-hidden="true" />Files
+      </button>
+    </DocumentPane>
     <EmptyState v-else-if="!isOffered('workspace.list')" title="Start a manifest"
       >Applying it changes the real cluster.</EmptyState
     >
@@ -92,11 +99,24 @@ watch([openKey, () => lab.connected, () => lab.state?.phase], list, { immediate:
 <style scoped>
 .editor {
   display: grid;
-  grid-template: minmax(0, 1fr) / min(220px, 28%) minmax(0, 1fr);
+  grid-template: minmax(0, 1fr) / min(200px, 28%) minmax(0, 1fr);
   height: 100%;
 }
+@container main (width < 1000px) {
+  .folds {
+    grid-template-columns: minmax(0, 1fr);
+  }
+  .folds > nav {
+    display: none;
+  }
+}
+@container main (width >= 1000px) {
+  .files {
+    display: none;
+  }
+}
 nav {
-  padding: var(--space-3) var(--space-2);
+  padding: 4px var(--space-2) var(--space-3);
   border-right: 1px solid var(--hairline);
   overflow: auto;
 }

@@ -197,7 +197,7 @@ defineExpose({ focus: (): void => view?.focus() })
 .help .second {
   white-space: pre-line;
 }
-@container main (min-width: 960px) {
+@container editor (min-width: 960px) {
   .yaml-editor {
     flex-direction: row;
   }
