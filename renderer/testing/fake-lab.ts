@@ -400,9 +400,14 @@ export function fakeLab(
         if (!stop) end(new BridgeError({ code: 'not-found', message: 'no such resource', status: { code: 404 } }))
         return stop ?? (() => {})
       },
-      'api.stream': once(
-        '2027/03/01 09:03:14 [notice] 1#1: using the "epoll" event method\n2027/03/01 09:03:14 [notice] 1#1: nginx/1.14.2\n2027/03/01 09:03:14 [notice] 1#1: start worker processes\n10.244.2.5 - - [01/Mar/2027:09:03:58 +0000] "GET / HTTP/1.1" 200 612 "-" "curl/8.5.0" "-"\n',
-      ),
+      'api.stream': ({ path }, emit, end) => {
+        if (path.includes('follow=true')) return () => {}
+        emit(
+          '2027/03/01 09:03:14 [notice] 1#1: using the "epoll" event method\n2027/03/01 09:03:14 [notice] 1#1: nginx/1.14.2\n2027/03/01 09:03:14 [notice] 1#1: start worker processes\n10.244.2.5 - - [01/Mar/2027:09:03:58 +0000] "GET / HTTP/1.1" 200 612 "-" "curl/8.5.0" "-"\n',
+        )
+        end()
+        return () => {}
+      },
       'observe.machinery': once(machinery),
       'assistant.state': once({ clients: [], log: [] }),
       'assistant.requests': () => () => {},

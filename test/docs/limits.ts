@@ -255,7 +255,7 @@ until the lab stops. It does not remember changes of mode or owner.
 | What | Limit |
 | --- | --- |
 | A manifest in the editor | ${size(editor.charactersMax)} and ${count(editor.objectsMax)} objects |
-| The Logs tab | ${count(logTab.linesMax)} lines, from the last ${count(unexported.logTail)} of up to ${count(unexported.logStreams)} containers |
+| The Logs tab | ${count(logTab.linesMax)} lines, from the last ${count(unexported.logTail)} of up to ${count(unexported.logStreams)} containers. Its search reads their whole logs. |
 | Port forwards | ${count(forwards.forwardsMax)} |
 | The picture of [Devices](objects.md#devices) | ${count(unexported.lanes)} nodes a page, ${count(unexported.deviceRequests)} requests for each node, and ${count(unexported.devicePods)} pods and ${count(unexported.devices)} devices in a row. A count opens the rest. |
 | Refusals that are kept for each run of a container | The last ${count(refusals.entriesMax)}. Missing files give way first. None survives a restart of the lab. |

@@ -20,7 +20,7 @@ export const unexported = {
   jqMiB: numberIn('main/programs/languages/jq/jq.ts', ', # MiB of memory'),
   jqFlushBytes: numberIn('main/programs/languages/jq/engine.cjs', 'flushBytes = #\n'),
   lineStories: numberIn('renderer/shared/stores/line.ts', 'storiesMax = #\n'),
-  logTail: numberIn('renderer/objects/inspector/logs/log-sources.ts', 'tailLines=#&'),
+  logTail: numberIn('renderer/objects/inspector/logs/use-logs.ts', 'tailLines = #\n'),
   logStreams: numberIn('renderer/objects/inspector/logs/LogView.vue', 'streamsMax = #\n'),
   lanes: numberIn('renderer/dashboards/picture/LanePicture.vue', 'pageSize = #\n'),
   deviceRequests: numberIn('renderer/dashboards/devices/DeviceLanes.vue', 'requestsMax = #\n'),

@@ -48,6 +48,8 @@ function flag(text: string | null): boolean {
 export class LogPrinter {
   readonly #query: LogQuery
   #left: number
+  /** The runtime stores a long line in parts, and only the first gets a timestamp. */
+  #isNewLine = true
 
   constructor(query: LogQuery) {
     this.#query = query
@@ -64,7 +66,9 @@ export class LogPrinter {
     const { since, stream, timestamps } = this.#query
     if (this.full || (since !== undefined && line.time < since) || (stream !== undefined && stream !== line.stream))
       return undefined
-    const stamp = timestamps ? new TextEncoder().encode(`${nanoTime(line.time)} `) : new Uint8Array(0)
+    const stamp =
+      timestamps && this.#isNewLine ? new TextEncoder().encode(`${nanoTime(line.time)} `) : new Uint8Array(0)
+    this.#isNewLine = !line.partial
     const end = line.partial ? 0 : 1
     let bytes = new Uint8Array(stamp.length + line.bytes.length + end)
     bytes.set(stamp)

@@ -5,14 +5,21 @@ import { buildCommand } from '../../../../main/text/build-command.ts'
 import CommandHint from '../../../shared/components/CommandHint.vue'
 import { counted } from '../../../../main/text/number.ts'
 import { containersOf } from '../containers.ts'
-import { linesMax, type LogLine } from './log-buffer.ts'
-import { logSources, usePodsOf } from './log-sources.ts'
+import type { LogLine } from './log-buffer.ts'
+import { logSources, usePodsOf, type LogSource } from './log-sources.ts'
 import LogLines from './LogLines.vue'
+import { useLogSearch } from './use-log-search.ts'
 import { useLogs } from './use-logs.ts'
 import type { WantedLog } from './wanted-log.ts'
 
 /** The merged logs of a pod's containers, or of all pods of a workload or Service. It opens on `start`. */
 const props = defineProps<{ object: ApiObject; start?: WantedLog | undefined }>()
+
+interface Displayed {
+  readonly words: string
+  readonly lines: readonly LogLine[]
+  readonly isSearching: boolean
+}
 
 const streamsMax = 50
 const container = ref(props.start?.container ?? '')
@@ -29,29 +36,37 @@ const sources = computed(() =>
     .filter((source) => !container.value || source.container === container.value),
 )
 const selection = (): string => `${container.value} ${previous.value}`
-const { lines, errors } = useLogs(() => sources.value.slice(0, streamsMax), selection)
+const streamed = (): LogSource[] => sources.value.slice(0, streamsMax)
+const logs = useLogs(streamed, selection)
+const found = useLogSearch(search, { sources: streamed, selection, logs, prefix })
+const { pattern, errors } = found
 watch(selection, () => (follow.value = true))
 watch(containers, (names) => names.includes(container.value) || (container.value = ''))
 
-const displayed = computed((before?: readonly LogLine[]) => (follow.value || !before ? lines.value : before))
-const pattern = computed(() =>
-  search.value ? new RegExp(`(${search.value.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')})`, 'i') : undefined,
-)
-const matching = computed(() =>
-  displayed.value.filter((line) => pattern.value?.test(`${prefix(line)} ${line.text}`) ?? true),
-)
+/** Without Follow, the lines stand still once the search has its answer. */
+const displayed = computed((before?: Displayed): Displayed => {
+  if (before && !follow.value && before.words === search.value && !before.isSearching) return before
+  return { words: search.value, lines: found.matches.value, isSearching: found.isSearching.value }
+})
 
 function prefix(line: LogLine): string {
   const pod = props.object.kind === 'Pod' ? '' : (/-([a-z0-9]{5})$/.exec(line.pod)?.[1] ?? line.pod)
   return [pod, containers.value.length > 1 && !container.value && line.container].filter(Boolean).join('/')
 }
 
+const isAllRead = computed(() => errors.value.size === 0 && sources.value.length <= streamsMax)
 const summary = computed(() => {
-  const total = `${displayed.value.length === linesMax ? 'last ' : ''}${counted(displayed.value.length, 'line')}`
-  return search.value ? `${matching.value.length} of ${total}` : total
+  const { words, lines, isSearching } = displayed.value
+  if (isSearching) return 'Searching the whole log…'
+  if (!words) return `${logs.loaded.value.hasOlderLines ? 'Last ' : ''}${counted(lines.length, 'line')}`
+  const matches = counted(lines.length, 'match', 'matches')
+  if (found.hasOlderMatches.value) return `Last ${matches}`
+  return isAllRead.value ? `${matches} in the whole log` : matches
 })
 const emptyText = computed(() => {
-  if (displayed.value.length > 0) return 'No line matches.'
+  if (displayed.value.isSearching) return ''
+  if (search.value && logs.loaded.value.lines.length > 0)
+    return isAllRead.value ? 'No line matches.' : 'No line matches in the logs that were read.'
   if (pods.value.length === 0) return `This ${props.object.kind} has no pods.`
   if (sources.value.length > 0) return 'No output yet.'
   return previous.value ? 'No container has restarted.' : 'No container has started yet.'
@@ -83,7 +98,7 @@ const command = computed(() => {
         v-model="search"
         class="field"
         type="search"
-        placeholder="Search"
+        placeholder="Search the whole log"
         aria-label="Search the log"
         maxlength="500"
         spellcheck="false"
@@ -99,9 +114,14 @@ const command = computed(() => {
       <label><input v-model="timestamps" type="checkbox" />Timestamps</label>
       <span class="third summary">{{ summary }}</span>
     </div>
-    <LogLines v-model:follow="follow" :lines="matching" :pattern="pattern" :timestamps="timestamps" :prefix="prefix">{{
-      emptyText
-    }}</LogLines>
+    <LogLines
+      v-model:follow="follow"
+      :lines="displayed.lines"
+      :pattern="pattern"
+      :timestamps="timestamps"
+      :prefix="prefix"
+      >{{ emptyText }}</LogLines
+    >
     <p v-if="sources.length > streamsMax" class="warning">
       Reading {{ streamsMax }} of {{ sources.length }} containers.
     </p>

@@ -19,3 +19,10 @@ it('bounds the number and length of lines', () => {
   expect(buffer.lines()).toHaveLength(linesMax)
   expect(buffer.lines().at(-1)!.text).toBe(`${'x'.repeat(4_000)}… (line truncated)`)
 })
+
+it('keeps the lines that a reconnect adds to the newest instant', () => {
+  const buffer = new LogBuffer()
+  buffer.writer('a', 'main').write(`${at(1)} one\n${at(2)} two\n`)
+  buffer.writer('a', 'main').write(`${at(2)} two\n${at(2)} three\n`)
+  expect(buffer.lines().map(({ text }) => text)).toEqual(['one', 'two', 'three'])
+})

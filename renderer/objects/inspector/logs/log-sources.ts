@@ -47,7 +47,7 @@ export function usePodsOf(object: () => ApiObject): ComputedRef<readonly ApiObje
 export function logSources(pod: ApiObject, previous: boolean): LogSource[] {
   const status = pod.status as Record<string, readonly ContainerStatus[] | undefined> | undefined
   const path = resourcePath(coreResources.pods, pod.metadata.namespace, pod.metadata.name, 'log')
-  const query = `timestamps=true&tailLines=1000&${previous ? 'previous' : 'follow'}=true`
+  const query = `timestamps=true${previous ? '&previous=true' : ''}`
   return ['initContainerStatuses', 'containerStatuses', 'ephemeralContainerStatuses']
     .flatMap((field) => status?.[field] ?? [])
     .filter(({ state, lastState }) => lastState?.terminated ?? (!previous && (state?.running ?? state?.terminated)))
