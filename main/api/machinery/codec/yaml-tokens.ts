@@ -11,6 +11,8 @@ export interface Token {
   readonly text: string
   readonly line: number
   readonly offset: number
+  /** Only a scalar, anchor, alias or tag has it. A scalar's may lie past the white space that follows. */
+  readonly end?: number
 }
 
 /** A token that becomes a mapping key if a colon follows on its line. */
@@ -147,7 +149,7 @@ export class YamlTokens {
     if (char === ':' && (this.#inFlow || cursor.separatedAt(1))) return this.#colon()
     const { line, at: offset } = cursor
     const [type, text] = this.#content(char)
-    this.#queue.push({ type, text, line, offset })
+    this.#queue.push({ type, text, line, offset, end: cursor.at })
   }
 
   #indicator(type: '-' | '?' | ':', what: string): void {

@@ -15,6 +15,10 @@ export interface YamlNode {
   tag: string
   /** Counts from 0. */
   readonly line: number
+  /** Where the content starts, after an anchor or tag, in the text with LF line breaks. -1 for an omitted value. */
+  from: number
+  /** Where a scalar or alias ends, perhaps with the white space that follows. Otherwise -1. */
+  to: number
   /** A sequence's items, a mapping's keys and values in turn, or an alias's target. */
   readonly children: YamlNode[]
 }
@@ -41,6 +45,8 @@ const nodeAt = (line: number, kind: YamlNode['kind'] = 'plain', children: YamlNo
   text: '',
   tag: '',
   line,
+  from: -1,
+  to: -1,
   children,
 })
 
@@ -97,7 +103,7 @@ class Parser {
     if (alias) {
       const target = this.#anchors.get(alias.text)
       if (!target) throw new YamlSyntaxError(`unknown anchor '${alias.text}' referenced`, 0, alias.offset)
-      return { ...node, kind: 'alias', text: alias.text, children: [target] }
+      return { ...node, kind: 'alias', text: alias.text, from: alias.offset, to: alias.end ?? -1, children: [target] }
     }
     let anchor = tokens.accept('&')
     const tag = tokens.accept('!')
@@ -110,10 +116,12 @@ class Parser {
     if (type === 'plain' || type === 'string') {
       node.kind = type
       node.text = tokens.next().text
+      node.to = token.end ?? -1
     } else if (type === 'sequence' || (type === '-' && inBlockMapping)) this.#blockSequence(node)
     else if (type === 'mapping') this.#blockMapping(node)
     else if (type === '[' || type === '{') this.#flowCollection(node)
     else if (!anchor && !tag) fail('did not find expected node content', token)
+    if (node.kind !== 'plain' || type === 'plain') node.from = token.offset
     this.#depth--
     return node
   }

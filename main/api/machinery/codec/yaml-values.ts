@@ -25,9 +25,9 @@ function fail(message: string): never {
   throw new DecodeError(`error converting YAML to JSON: ${message}`)
 }
 
-const targetOf = (node: YamlNode): YamlNode => (node.kind === 'alias' ? node.children[0]! : node)
+export const targetOf = (node: YamlNode): YamlNode => (node.kind === 'alias' ? node.children[0]! : node)
 const isCollection = ({ kind }: YamlNode): boolean => kind === 'mapping' || kind === 'sequence'
-const isMergeKey = ({ kind, text, tag }: YamlNode): boolean =>
+export const isMergeKey = ({ kind, text, tag }: YamlNode): boolean =>
   text === '<<' && (tag === '' ? kind === 'plain' : tag === '!' || tag === `${standardTagPrefix}merge`)
 
 /** Converts a document to JSON. Keys become strings, and timestamps stay strings. Throws DecodeError. */

@@ -38,7 +38,7 @@ export class ClusterState {
   get resources(): readonly DiscoveredResource[] {
     const definitions = this.snapshot.listOf('CustomResourceDefinition.apiextensions.k8s.io') ?? []
     return (this.#resources ??= [
-      ...kindsOf(this.release).map(builtInResource),
+      ...kindsOf(this.release).map((kind) => builtInResource(kind, this.release)),
       ...definitions.flatMap((each) => customResources(each as CustomResourceDefinition)),
     ])
   }
@@ -86,17 +86,17 @@ export function namesOf({ plural, singular, shortNames, kind }: ApiResource): st
   return [plural, singular || kind.toLowerCase(), ...shortNames]
 }
 
-function builtInResource(kind: Kind): DiscoveredResource {
+function builtInResource(kind: Kind, release: Release): DiscoveredResource {
   const { group, version, plural, singular, shortNames, categories, namespaced, verbs } = kind
   return {
     ...{ group, version, kind: kind.kind, plural, singular, shortNames, categories, namespaced, verbs },
     subresources: kind.subresources.map((each) => (each.type === 'named' ? each.name : each.type)),
     builtIn: kind,
-    shape: () => builtInShape(mustSchemaOf(kind.schema)),
+    shape: () => builtInShape(mustSchemaOf(kind.schema), release),
   }
 }
 
-function customResources({ spec }: CustomResourceDefinition): DiscoveredResource[] {
+export function customResources({ spec }: CustomResourceDefinition): DiscoveredResource[] {
   const { kind, plural, singular = '', shortNames = [], categories = [] } = spec.names
   return spec.versions
     .filter(({ served }) => served)

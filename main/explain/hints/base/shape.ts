@@ -1,6 +1,15 @@
 /** One view of built-in kinds' schemas and of custom resources' OpenAPI schemas. */
+import { DecodeError } from '../../../api/machinery/codec/json.ts'
+import { decodeTyped } from '../../../api/machinery/codec/typed.ts'
 import { isObject } from '../../../api/machinery/json-value.ts'
-import { mustSchemaOf, type Definition, type ScalarName, type SchemaType } from '../../../api/machinery/schema.ts'
+import type { Release } from '../../../api/machinery/releases.ts'
+import {
+  hasField,
+  mustSchemaOf,
+  type Definition,
+  type ScalarName,
+  type SchemaType,
+} from '../../../api/machinery/schema.ts'
 
 export type ScalarType = 'string' | 'integer' | 'number' | 'boolean' | 'string or number'
 
@@ -9,11 +18,25 @@ export interface ObjectShape {
   /** Lazy, because schemas can be recursive. */
   readonly fields: ReadonlyMap<string, () => Shape>
   readonly required: readonly string[]
+  /** It keeps fields that it does not know. */
+  readonly isOpen?: boolean
+  /** Fields that only other releases of Kubernetes have. */
+  readonly absent?: readonly string[]
+}
+
+export interface ScalarShape {
+  readonly is: 'scalar'
+  readonly type: ScalarType
+  readonly values?: readonly string[] | undefined
+  /** The type's name in a built-in kind. */
+  readonly format?: ScalarName
+  /** Asks the API server's decoder, which also knows the syntax of quantities, times and base64. */
+  readonly decodes?: (value: unknown) => boolean
 }
 
 export type Shape =
   | { readonly is: 'any' }
-  | { readonly is: 'scalar'; readonly type: ScalarType; readonly values?: readonly string[] | undefined }
+  | ScalarShape
   | { readonly is: 'list'; readonly items: Shape }
   | { readonly is: 'map'; readonly values: Shape }
   | ObjectShape
@@ -34,50 +57,83 @@ const scalarTypes: Partial<Record<ScalarName, ScalarType>> = {
   IntOrString: 'string or number',
 }
 
-const builtInShapes = new WeakMap<Definition, ObjectShape>()
+const builtInShapes = new Map<Release | undefined, WeakMap<Definition, ObjectShape>>()
 
-export function builtInShape(definition: Definition): ObjectShape {
-  const known = builtInShapes.get(definition)
+function decodes(definition: Definition, value: unknown): boolean {
+  try {
+    decodeTyped(value, definition)
+    return true
+  } catch (error) {
+    if (error instanceof DecodeError) return false
+    throw error
+  }
+}
+
+/** Without a release, the shape has the fields of all releases. */
+export function builtInShape(definition: Definition, release?: Release): ObjectShape {
+  const shapes = builtInShapes.get(release) ?? new WeakMap<Definition, ObjectShape>()
+  const known = shapes.get(definition)
   if (known) return known
-  const fields = [...definition.fields.values()]
+  const all = [...definition.fields.values()]
+  const fields = all.filter((field) => release === undefined || hasField(release, field))
+  const shapeOf = ({ name, type, enum: values }: (typeof all)[number]): Shape =>
+    typeShape(type, release, (value) => decodes(definition, { [name]: value }), values)
   const shape: ObjectShape = {
     is: 'object',
-    fields: new Map(fields.map((field) => [field.name, () => typeShape(field.type, field.enum)])),
+    fields: new Map(fields.map((field) => [field.name, () => shapeOf(field)])),
     required: fields.filter(({ required }) => required).map(({ name }) => name),
+    absent: all.filter((field) => !fields.includes(field)).map(({ name }) => name),
   }
-  builtInShapes.set(definition, shape)
+  builtInShapes.set(release, shapes.set(definition, shape))
   return shape
 }
 
-function typeShape(type: SchemaType, values?: readonly string[]): Shape {
-  if (type.is === 'object') return builtInShape(type.target)
-  if (type.is === 'list') return { is: 'list', items: typeShape(type.items, values) }
-  if (type.is === 'map') return { is: 'map', values: typeShape(type.values) }
+function typeShape(
+  type: SchemaType,
+  release: Release | undefined,
+  decodes: (value: unknown) => boolean,
+  values?: readonly string[],
+): Shape {
+  if (type.is === 'object') return builtInShape(type.target, release)
+  if (type.is === 'list')
+    return { is: 'list', items: typeShape(type.items, release, (item) => decodes([item]), values) }
+  if (type.is === 'map') return { is: 'map', values: typeShape(type.values, release, (key) => decodes({ key })) }
   const scalar = scalarTypes[type.scalar]
-  return scalar ? { is: 'scalar', type: scalar, values } : anyShape
+  if (!scalar) return anyShape
+  return { is: 'scalar', type: scalar, values, format: type.scalar, ...(type.scalar !== 'string' && { decodes }) }
 }
 
 /** Builds the shape of a custom resource, with the fields that every object has. */
 export function customShape(schema: unknown): Shape {
   const own = openApiShape(schema)
-  if (own.is !== 'object') return own
+  const object: ObjectShape =
+    own.is === 'object' ? own : { is: 'object', fields: new Map(), required: [], isOpen: true }
   const text = (): Shape => ({ is: 'scalar', type: 'string' })
   const metadata = (): Shape => builtInShape(mustSchemaOf('io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta'))
-  return { ...own, fields: new Map([...own.fields, ['apiVersion', text], ['kind', text], ['metadata', metadata]]) }
+  return {
+    ...object,
+    fields: new Map([...object.fields, ['apiVersion', text], ['kind', text], ['metadata', metadata]]),
+  }
 }
 
 function openApiShape(schema: unknown): Shape {
-  if (!isObject(schema) || schema['x-kubernetes-preserve-unknown-fields'] || schema['x-kubernetes-embedded-resource'])
-    return anyShape
+  if (!isObject(schema)) return anyShape
+  if (schema['x-kubernetes-embedded-resource'])
+    return customShape({ ...schema, 'x-kubernetes-embedded-resource': false })
+  if (schema['x-kubernetes-int-or-string']) return { is: 'scalar', type: 'string or number' }
   const { type, properties, additionalProperties, items } = schema
+  const isOpen = schema['x-kubernetes-preserve-unknown-fields'] === true || additionalProperties === true
   const strings = (list: unknown): string[] | undefined => (Array.isArray(list) ? list.map(String) : undefined)
-  if (type === 'array') return { is: 'list', items: openApiShape(items) }
+  if (type === 'array') return { is: 'list', items: isOpen ? anyShape : openApiShape(items) }
   if (type === 'string') return { is: 'scalar', type, values: strings(schema['enum']) }
   if (type === 'integer' || type === 'number' || type === 'boolean') return { is: 'scalar', type }
-  if (!isObject(properties))
-    return type === 'object' ? { is: 'map', values: openApiShape(additionalProperties) } : anyShape
-  const fields = Object.entries(properties).map(([name, field]) => [name, () => openApiShape(field)] as const)
-  return { is: 'object', fields: new Map(fields), required: strings(schema['required']) ?? [] }
+  if (type !== 'object') return anyShape
+  if (!isObject(properties) && (isOpen || additionalProperties !== undefined))
+    return { is: 'map', values: openApiShape(additionalProperties) }
+  const fields = Object.entries(isObject(properties) ? properties : {}).map(
+    ([name, field]) => [name, () => openApiShape(field)] as const,
+  )
+  return { is: 'object', fields: new Map(fields), required: strings(schema['required']) ?? [], isOpen }
 }
 
 const searchDepthMax = 7

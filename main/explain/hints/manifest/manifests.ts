@@ -51,7 +51,7 @@ export function documentsOf(cluster: ClusterState, path: string, text: string): 
     const lines = text.slice(from, to).replace(/\n$/, '').split('\n')
     const skipped = lines[0]?.startsWith('---') ? 1 : 0
     const offset = text.slice(0, from).split('\n').length - 1 + skipped
-    return { ...examine(cluster, lines.slice(skipped)), path, offset }
+    return { ...examine(cluster, lines.slice(skipped), from + (skipped && (lines[0]?.length ?? 0) + 1)), path, offset }
   }
   const decoded: Manifest[] = []
   let end = 0
