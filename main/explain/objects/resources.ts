@@ -16,6 +16,10 @@ export function resourceName(resource: Pick<Resource, 'group' | 'plural'>): stri
   return resource.group ? `${resource.plural}.${resource.group}` : resource.plural
 }
 
+export function apiVersionOf({ group, version }: Pick<Resource, 'group' | 'version'>): string {
+  return group ? `${group}/${version}` : version
+}
+
 export function resourcePath(
   resource: Pick<Resource, 'group' | 'version' | 'plural' | 'namespaced'>,
   namespace = '',

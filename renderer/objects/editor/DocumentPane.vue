@@ -96,7 +96,9 @@ function showApplied(objects: readonly ApiObject[]): void {
   // A lesson checks the file as well as the object.
   if (onNode && draft.value) save()
   if (isFile || draft.value) return
-  const reference = referenceTo(objects.at(-1)!)
+  // The first object is the subject, and the rest serve it. Only these two kinds must come before their subject.
+  const subject = objects.find(({ kind }) => !['Namespace', 'CustomResourceDefinition'].includes(kind ?? ''))
+  const reference = referenceTo(subject ?? objects.at(-1)!)
   const resource = discovery.forKind(reference)
   if (navigation.foreign(reference.namespace)) navigation.widenTables()
   navigation.go('objects', resource ? resourceName(resource) : 'pods')

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, nextTick, onBeforeUnmount, ref, shallowRef, useTemplateRef, watch } from 'vue'
+import { computed, defineAsyncComponent, nextTick, onBeforeUnmount, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import type { ManifestMistake } from '../../../preload/contract/manifest-check.ts'
 import { useDiscovery } from '../../shared/api/discovery.ts'
 import type { ApiObject } from '../../../main/explain/objects/object.ts'
@@ -17,6 +17,8 @@ import ChangeList from './ChangeList.vue'
 import { useCurrentNamespace } from './current-namespace.ts'
 import { draftKey, drafts, setDraft, unstored, useDraftText, type DraftSource } from './drafts.ts'
 import YamlEditor from './YamlEditor.vue'
+
+const ExamplePicker = defineAsyncComponent(() => import('./examples/ExamplePicker.vue'))
 
 /** The edit, dry-run and apply workflow. Use the source as the Vue `key`. */
 const props = defineProps<{
@@ -142,7 +144,9 @@ defineExpose({ edit, review })
       @save="emit('save')"
       @review="review"
     >
-      <template #empty><slot name="empty" /></template>
+      <template v-if="canApply" #empty="{ startFrom }">
+        <ExamplePicker :file-name="source.type.endsWith('file') ? source.name : undefined" @choose="startFrom" />
+      </template>
     </YamlEditor>
     <ChangeList v-if="changes" :changes="changes" />
     <div v-if="errors.length" class="error selectable" role="alert" tabindex="0">

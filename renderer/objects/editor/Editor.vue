@@ -10,7 +10,7 @@ import EmptyState from '../../shared/design/EmptyState.vue'
 import BreakableText from '../../shared/design/BreakableText.vue'
 import DocumentPane from './DocumentPane.vue'
 import { draftKey, drafts, reloadDrafts, shortName, type DraftSource } from './drafts.ts'
-import { openNewManifest } from './new-manifest.ts'
+import { openManifest } from './new-manifest.ts'
 
 const lab = useLab()
 const lesson = useLesson()
@@ -64,7 +64,9 @@ watch([openKey, () => lab.connected, () => lab.state?.phase], list, { immediate:
 <template>
   <div class="editor" :class="{ folds: source && !isListUnfolded }" @pointerenter="list">
     <nav aria-label="Files and drafts">
-      <button class="button" @click="openNewManifest()" @focus="list"><Plus :size="13" />New manifest</button>
+      <button class="button" @click="openManifest('New manifest', '')" @focus="list">
+        <Plus :size="13" />New manifest
+      </button>
       <section v-for="group in groups" :key="group.title" :aria-label="group.title">
         <h2 class="label">{{ group.title }}</h2>
         <button
@@ -90,8 +92,8 @@ watch([openKey, () => lab.connected, () => lab.state?.phase], list, { immediate:
       >Applying it changes the real cluster.</EmptyState
     >
     <EmptyState v-else title="Open a file or start a manifest">
-      These are the files in the terminal's <code class="fact">~/workspace</code>. To start from a template, choose a
-      kind in Objects and select Create.
+      These are the files in the terminal's <code class="fact">~/workspace</code>. To start from an example, select New
+      manifest.
     </EmptyState>
   </div>
 </template>

@@ -15,11 +15,12 @@ import {
 } from '@codemirror/view'
 import { onBeforeUnmount, onMounted, shallowRef, useTemplateRef, watch } from 'vue'
 import type { ManifestMistake } from '../../../preload/contract/manifest-check.ts'
-import { useDiscovery } from '../../shared/api/discovery.ts'
+import { useDiscovery, type Resource } from '../../shared/api/discovery.ts'
 import { coalesce } from '../../shared/api/shared.ts'
 import { isThirdLevel } from '../../shared/design/keys.ts'
 import { schemaCompletion } from './completion.ts'
 import { cursorContext } from './cursor-context.ts'
+import { exampleCompletion, insertExample } from './examples/insert.ts'
 import { SchemaReader, type Field } from './schema.ts'
 import { syntaxErrors } from './syntax-errors.ts'
 import { theme } from './theme.ts'
@@ -87,7 +88,7 @@ function selectField(): void {
 
 onMounted(() => {
   const completion = autocompletion({
-    override: [schemaCompletion(schemas, () => discovery.resources)],
+    override: [schemaCompletion(schemas, () => discovery.resources), exampleCompletion(() => props)],
     icons: false,
     interactionDelay: 0,
   })
@@ -145,13 +146,16 @@ watch(text, (next) => {
   })
   view.scrollDOM.scrollTop = top
 })
+const startFrom = (resource: Resource): Promise<void> => insertExample(view!, resource, props.namespace)
 defineExpose({ focus: (): void => view?.focus() })
 </script>
 
 <template>
   <div class="yaml-editor">
-    <div ref="host" class="host" @keydown.capture="keepFromKeymaps" />
-    <slot v-if="!/\S/.test(text)" name="empty" />
+    <div class="text">
+      <div ref="host" class="host" @keydown.capture="keepFromKeymaps" />
+      <slot v-if="!/\S/.test(text)" name="empty" :start-from="startFrom" />
+    </div>
     <section v-if="!plain" class="help selectable" aria-label="Field help" tabindex="0">
       <template v-if="help">
         <p>
@@ -177,6 +181,12 @@ defineExpose({ focus: (): void => view?.focus() })
   flex-direction: column;
   min-height: 140px;
 }
+.text {
+  position: relative;
+  display: flex;
+  min-width: 0;
+}
+.text,
 .host {
   flex: 1;
   min-height: 0;

@@ -1,7 +1,6 @@
 import type { Completion, CompletionSource } from '@codemirror/autocomplete'
-import type { Resource } from '../../shared/api/discovery.ts'
+import { apiVersionOf, type Resource } from '../../shared/api/discovery.ts'
 import { cursorContext, type CursorContext } from './cursor-context.ts'
-import { apiVersionOf } from './new-manifest.ts'
 import type { Field, SchemaReader } from './schema.ts'
 
 /** Completes field names, enum values, kinds and API versions. */

@@ -1,5 +1,5 @@
-import type { Resource } from '../../shared/api/discovery.ts'
-import { apiVersionOf } from '../editor/new-manifest.ts'
+import { apiVersionOf, type Resource } from '../../shared/api/discovery.ts'
+import { kindNames, rankedByName } from '../editor/names.ts'
 import type { Field, SchemaReader } from '../editor/schema.ts'
 
 /** A kind, or one of its fields. */
@@ -16,13 +16,6 @@ export interface Entry {
 const searchedFieldsMax = 3_000
 const nestedEntriesMax = 40
 
-const namesOf = ({ kind, plural, singular, shortNames }: Resource): string[] => [
-  kind.toLowerCase(),
-  plural,
-  singular,
-  ...shortNames,
-]
-
 /**
  * What a query such as `pod.spec.tol` lists: kinds until the first dot, and then fields. The last part also finds fields at
  * any depth. Of kinds with the same name, the first in `resources` counts.
@@ -37,9 +30,9 @@ export async function entriesFor(
   const [kind, ...parents] = parts
   if (kind === undefined) {
     const kinds = resources.map((resource) => ({ resource, path: [], label: resource.kind }))
-    return ranked(kinds, ({ resource }) => namesOf(resource), word)
+    return rankedByName(kinds, ({ resource }) => kindNames(resource), word)
   }
-  const resource = resources.find((each) => namesOf(each).includes(kind.toLowerCase()))
+  const resource = resources.find((each) => kindNames(each).includes(kind.toLowerCase()))
   if (!resource) return []
   const below = async (parent: readonly string[]): Promise<Entry[]> =>
     (await schemas.fields(apiVersionOf(resource), resource.kind, parent))
@@ -49,7 +42,7 @@ export async function entriesFor(
         return { resource, path, label: path.slice(parents.length).join('.'), field }
       })
   const matching = (entries: readonly Entry[]): Entry[] =>
-    ranked(entries, ({ path }) => [path.at(-1)!.toLowerCase()], word)
+    rankedByName(entries, ({ path }) => [path.at(-1)!.toLowerCase()], word)
 
   const own = await below(parents)
   if (word.length < 2) return matching(own)
@@ -69,18 +62,4 @@ export function queryOf({ resource, path, field }: Entry): string {
 /** The query one level up. */
 export function parentQuery(query: string): string {
   return query.replace(/[^.]*\.?$/, '')
-}
-
-/** Whole names first, then names that start with the word, then those that contain it. */
-function ranked(entries: readonly Entry[], names: (entry: Entry) => readonly string[], word: string): Entry[] {
-  const tests = [
-    (name: string): boolean => name === word,
-    (name: string): boolean => name.startsWith(word),
-    (name: string): boolean => name.includes(word),
-  ]
-  return entries
-    .map((entry) => ({ entry, rank: tests.findIndex((test) => names(entry).some((name) => name && test(name))) }))
-    .filter(({ rank }) => rank >= 0)
-    .sort((a, b) => a.rank - b.rank)
-    .map(({ entry }) => entry)
 }

@@ -1,6 +1,5 @@
-import type { Resource } from '../../shared/api/discovery.ts'
+import { apiVersionOf, type Resource } from '../../shared/api/discovery.ts'
 import { buildCommand } from '../../../main/text/build-command.ts'
-import { apiVersionOf } from '../editor/new-manifest.ts'
 import { SchemaReader } from '../editor/schema.ts'
 import type { FieldHelpSource } from '../parts/context.ts'
 

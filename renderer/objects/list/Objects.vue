@@ -18,7 +18,7 @@ import DataTable from '../../shared/design/DataTable.vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import { counted } from '../../../main/text/number.ts'
 import CommandHint from '../../shared/components/CommandHint.vue'
-import { openNewManifest } from '../editor/new-manifest.ts'
+import { useNewManifest } from '../editor/new-manifest.ts'
 import ForwardList from '../inspector/ports/ForwardList.vue'
 import { isAvailable, mayWrite } from '../../shared/bridge/availability.ts'
 import BulkActions from './BulkActions.vue'
@@ -36,6 +36,7 @@ const lab = useLab()
 const discovery = useDiscovery()
 const navigation = useNavigation()
 const time = useTime()
+const openNewManifest = useNewManifest()
 const labels = ref('')
 const checked = shallowRef<ReadonlySet<string>>(new Set())
 const search = ref('')
@@ -159,7 +160,7 @@ provideCommands({ 'table.search': { run: () => searchBox.value?.focus() } })
           v-if="resource?.verbs.includes('create') && mayWrite()"
           class="button primary"
           title="Opens a manifest for kubectl apply"
-          @click="openNewManifest(resource, namespaces[0])"
+          @click="openNewManifest(resource, namespaces)"
         >
           <Plus :size="13" />Create
         </button>

@@ -11,7 +11,7 @@ import {
   type Resource,
 } from '../../../main/explain/objects/resources.ts'
 
-export { resourceName, resourcePath, type Resource } from '../../../main/explain/objects/resources.ts'
+export { apiVersionOf, resourceName, resourcePath, type Resource } from '../../../main/explain/objects/resources.ts'
 
 /** The API server's discovery data. Loaded when the lab becomes reachable, and on `refresh`. */
 export const useDiscovery = defineStore('discovery', () => {

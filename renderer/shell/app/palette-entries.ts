@@ -8,6 +8,7 @@ import { resourceName, useDiscovery, type Resource } from '../../shared/api/disc
 import { useDebuggerEntries } from '../../dashboards/debugger/palette-entries.ts'
 import { useBranchEntries } from '../../experiments/branch/palette-entries.ts'
 import type { PaletteEntry } from '../../shared/design/palette-entry.ts'
+import { useExampleEntries } from '../../objects/editor/examples/palette-entries.ts'
 import { machineActions } from '../../objects/inspector/object-menu.ts'
 import { actionEntry } from '../../objects/inspector/palette/object-entries.ts'
 import { useClusterEntries } from '../../objects/inspector/palette/palette-entries.ts'
@@ -39,6 +40,7 @@ export function usePaletteMatches(query: () => string): ComputedRef<Matches> {
   const debugging = useDebuggerEntries()
   const lessons = useLessonEntries()
   const cards = useCardEntries(query)
+  const examples = useExampleEntries()
   const following = useStoryEntries()
 
   const entries = computed((): PaletteEntry[] => [
@@ -58,6 +60,7 @@ export function usePaletteMatches(query: () => string): ComputedRef<Matches> {
     ...discovery.listable.flatMap(kindEntries),
     ...debugging.value,
     ...following.value,
+    ...examples.value,
   ])
   const isTyping = computed(() => query().trim() !== '')
   /** Nothing is indexed until the user types. */

@@ -122,6 +122,9 @@ test.each([
   ['gently shut down worker-1', /^action Drain worker-1/],
   ['stop a node', /^action Power off/],
   ['reset my cluster', /^lab.reset/],
+  ['new NetworkPolicy', /^new networkpolicies/],
+  ['new netpol', /^new networkpolicies/],
+  ['create pvc', /^new persistentvolumeclaims/],
 ])('%j first finds %s', (wish, id) => {
   expect(ask(wish)[0]?.id, firstThree(wish)).toMatch(id)
 })
@@ -162,6 +165,7 @@ test('each command, view, tab, action, answer and symptom has a dozen phrasings,
   const ids = new Set([
     ...entries.map(({ document }) => document!.id),
     'list',
+    'new',
     'hold',
     'branch.before',
     'traffic.stop',

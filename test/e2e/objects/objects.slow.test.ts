@@ -121,13 +121,13 @@ test('creates a Deployment with completion, field help and a dry run', async () 
   expect(await changedLines()).toEqual(
     expect.arrayContaining(['+        imagePullPolicy: IfNotPresent', '+  revisionHistoryLimit: 10']),
   )
-  expect((await api(`${deployments}/example`)).code).toBe(404)
+  expect((await api(`${deployments}/example-deploy`)).code).toBe(404)
   await confirm()
-  expect((await api(`${deployments}/example`)).spec.replicas).toBe(2)
+  expect((await api(`${deployments}/example-deploy`)).spec.replicas).toBe(2)
 })
 
 test('forwards a port until it is stopped', async () => {
-  await expect.poll(async () => (await api(`${deployments}/example`)).status.readyReplicas, pollOptions).toBe(2)
+  await expect.poll(async () => (await api(`${deployments}/example-deploy`)).status.readyReplicas, pollOptions).toBe(2)
   await activate(button('Forward 80'))
   const url = await field('Port forwarding').getByRole('link').innerText()
   expect(await (await fetch(url)).text()).toContain('Welcome to nginx')
@@ -208,7 +208,7 @@ test('restarts and scales the selection', async () => {
   await activate(button('Restart'))
   await see('Restart: 1 of 1 succeeded')
   const annotations = { 'kubectl.kubernetes.io/restartedAt': expect.any(String) }
-  expect((await api(`${deployments}/example`)).spec).toMatchObject({
+  expect((await api(`${deployments}/example-deploy`)).spec).toMatchObject({
     replicas: 0,
     template: { metadata: { annotations } },
   })
@@ -278,7 +278,7 @@ test('applies objects that depend on each other, and completes and edits a custo
   await replaceText(field('YAML'), JSON.stringify({ kind: 'List', items }))
   await review()
   await confirm()
-  await see('kubectl get widgets.example.com')
+  await see('kubectl get serviceaccounts')
   await inspect('widgets.example.com', 'gadget', 'YAML')
   await activate(field('YAML'), 'Control+End')
   await page.keyboard.insertText('size: l')

@@ -247,6 +247,8 @@ lessons/practise: hands on practice, practice tasks, give me an exercise, someth
   practice scenarios, let me practise, give me something to do, try some exercises, practice problems,
   practise kubernetes
 
+new: new, create, create new, write, example, example yaml, example manifest, sample yaml, template, yaml template,
+  skeleton, boilerplate, write a manifest
 list: them, list them, show all, get all, which do I have, how many are there, table of them, see every one,
   browse them, list across all namespaces, what is running, find all, which exist, overview of all, count them,
   show them, view the list, recent ones, the latest, what are there, display them, the running ones

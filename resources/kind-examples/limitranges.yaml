@@ -1,0 +1,14 @@
+# Gives small requests to each new container in the namespace that sets none.
+apiVersion: v1
+kind: LimitRange
+metadata:
+  name: example-limits
+spec:
+  limits:
+  - type: Container
+    defaultRequest:
+      cpu: 10m
+      memory: 16Mi
+    # These would apply to every new pod in the namespace too, and can stop or refuse it.
+    # default: {memory: 256Mi} # The limit of a container that sets none.
+    # max: {memory: 1Gi}
