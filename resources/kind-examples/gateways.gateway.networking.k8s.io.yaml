@@ -1,4 +1,5 @@
-# Accepts a host's HTTP requests, for routes to send on. It needs the Gateway API add-on.
+# Accepts a host's HTTP requests, for routes to send on.
+# It needs the Gateway API add-on.
 apiVersion: gateway.networking.k8s.io/v1
 kind: Gateway
 metadata:

@@ -1,4 +1,5 @@
-# Sends a Gateway's requests to a Service. It needs the Gateway API add-on.
+# Sends a Gateway's requests to a Service.
+# It needs the Gateway API add-on.
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
 metadata:

@@ -1,4 +1,5 @@
-# Sends a host's HTTP requests to a Service. It needs a controller, such as the Ingress add-on.
+# Sends a host's HTTP requests to a Service.
+# It needs a controller, such as the Ingress add-on.
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:

@@ -9,6 +9,6 @@ spec:
     defaultRequest:
       cpu: 10m
       memory: 16Mi
-    # These would apply to every new pod in the namespace too, and can stop or refuse it.
+    # These two would also apply to every new pod, and can kill or refuse it.
     # default: {memory: 256Mi} # The limit of a container that sets none.
     # max: {memory: 1Gi}

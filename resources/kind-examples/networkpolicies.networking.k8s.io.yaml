@@ -10,7 +10,7 @@ spec:
   policyTypes: [Ingress] # In these directions, only what a rule allows gets through.
   ingress:
   - from:
-    - podSelector: # Pods of this namespace. Add a namespaceSelector for other namespaces.
+    - podSelector: # Without a namespaceSelector, only pods of this namespace.
         matchLabels:
           role: client
     ports: # A dash before ports would start a second rule, open to every source.

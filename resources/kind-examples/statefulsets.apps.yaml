@@ -34,7 +34,7 @@ kind: Service
 metadata:
   name: example-sts
 spec:
-  clusterIP: None # Headless: DNS gives each pod a name, such as example-sts-0.example-sts.
+  clusterIP: None # Headless. Each pod gets a DNS name: example-sts-0.example-sts.
   selector:
     app: example-sts
   ports:

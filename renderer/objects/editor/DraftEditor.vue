@@ -144,7 +144,8 @@ defineExpose({ edit, review })
       @save="emit('save')"
       @review="review"
     >
-      <template v-if="canApply" #empty="{ startFrom }">
+      <!-- The picker would cover a third line. -->
+      <template v-if="canApply && text.length < 2" #empty="{ startFrom }">
         <ExamplePicker :file-name="source.type.endsWith('file') ? source.name : undefined" @choose="startFrom" />
       </template>
     </YamlEditor>

@@ -10,7 +10,8 @@ const props = defineProps<{ fileName?: string | undefined }>()
 const emit = defineEmits<{ choose: [resource: Resource] }>()
 const discovery = useDiscovery()
 const query = ref('')
-const pointed = ref<Resource>()
+/** The name of the resource that has the pointer or the focus. */
+const pointed = ref<string>()
 
 const word = computed(() => query.value.toLowerCase().replace(/\s/g, ''))
 const kinds = computed(() => creatable(discovery.resources).sort((a, b) => a.kind.localeCompare(b.kind)))
@@ -24,13 +25,13 @@ const shown = computed(() => {
 })
 const suggested = computed(() => (word.value ? shown.value[0] : guess.value))
 const note = computed(() => {
-  const resource = shown.value.find((each) => each === pointed.value) ?? suggested.value
+  const resource = shown.value.find((each) => resourceName(each) === pointed.value) ?? suggested.value
   if (resource) return describe(resource)
   if (!discovery.loaded) return 'The examples appear when the API server has listed its kinds.'
   if (!word.value) return 'Or type or paste your own YAML above. Search to find any other kind.'
   const unserved = [...examples.values()].find(({ objects }) => objects[0]!.kind.toLowerCase().startsWith(word.value))
   return unserved
-    ? `This cluster does not serve ${unserved.objects[0]!.kind}. ${unserved.summary}`
+    ? `This cluster does not serve ${unserved.objects[0]!.kind}. ${unserved.needs}`
     : 'This cluster serves no kind with that name.'
 })
 
@@ -66,8 +67,8 @@ void discovery.refresh()
         class="button"
         :class="{ primary: resource === suggested }"
         @click="emit('choose', resource)"
-        @focus="pointed = resource"
-        @pointerenter="pointed = resource"
+        @focus="pointed = resourceName(resource)"
+        @pointerenter="pointed = resourceName(resource)"
       >
         {{ resource.kind }}
       </button>

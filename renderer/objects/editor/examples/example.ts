@@ -4,8 +4,10 @@ import { apiVersionOf, type Resource } from '../../../../main/explain/objects/re
 /** A file of `resources/kind-examples`, whose README gives the layout that this module relies on. */
 export interface Example {
   readonly text: string
-  /** The comment on its first line. */
+  /** The comments on its first lines. */
   readonly summary: string
+  /** The second of those comments, which names an add-on. */
+  readonly needs: string
   /** The first is of the kind that it is an example of. */
   readonly objects: readonly ExampleObject[]
 }
@@ -26,7 +28,8 @@ export function parseExample(text: string): Example {
     kind,
     name,
   }))
-  return { text, summary: /^# (.*)/.exec(text)?.[1] ?? '', objects }
+  const [, purpose = '', needs = ''] = /^# (.*)(?:\n# (.*))?/.exec(text) ?? []
+  return { text, summary: `${purpose} ${needs}`.trim(), needs, objects }
 }
 
 export function servedResource(

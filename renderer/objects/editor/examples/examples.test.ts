@@ -128,11 +128,14 @@ test.each([
 })
 
 test('an empty file offers its guess first, and one undo takes the example back', async () => {
-  await open()
+  const { kind, resources } = await open()
   const source = { type: 'file', lab: '', name: 'netpol.yaml' }
   const pane = show(DraftEditor, { props: { source, saved: '', command: '' } })
   onTestFinished(() => pane.unmount())
   expect((await shownElement('.example-picker button')).textContent.trim()).toBe('NetworkPolicy')
+  const last = pane.findAll('.example-picker button').at(-1)!
+  await last.trigger('pointerenter')
+  expect(pane.get('.example-picker p').text()).toBe(exampleFor(kind(last.text()), resources)!.summary)
   const view = EditorView.findFromDOM(await shownElement('.cm-editor'))!
   view.dispatch({ changes: { from: 0, insert: '\n' }, userEvent: 'input.type' })
   await click('.example-picker button')

@@ -1,7 +1,7 @@
 import type { Completion, CompletionSource } from '@codemirror/autocomplete'
 import { isolateHistory } from '@codemirror/commands'
 import type { Text } from '@codemirror/state'
-import type { EditorView } from '@codemirror/view'
+import { EditorView } from '@codemirror/view'
 import { apiVersionOf, useDiscovery, type Resource } from '../../../shared/api/discovery.ts'
 import { creatable } from './kinds.ts'
 
@@ -21,7 +21,7 @@ export async function insertExample(
     changes: { from, to, insert: to < doc.length ? text.trimEnd() : text },
     selection: { anchor: from },
     annotations: isolateHistory.of('full'),
-    scrollIntoView: true,
+    effects: EditorView.scrollIntoView(from, { y: 'start', yMargin: 60 }),
   })
   view.focus()
 }

@@ -14,7 +14,7 @@ export interface Destination {
   readonly beside?: string
 }
 
-/** A paused or broken API server does not answer, and must not keep the user from writing. */
+/** An API server that does not answer must not keep the user from writing. */
 const answerWaitMs = 1_500
 const copiesMax = 50
 
