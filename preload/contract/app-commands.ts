@@ -153,6 +153,9 @@ const declared = {
   'edit.copy': { ...keyOnly('Copy', 'mod+c', 'mod+shift+c'), macKeys: ['mod+c'], builtInKeys: ['mod+c'] },
   'edit.paste': { ...builtIn('Paste', 'mod+v', 'mod+shift+v'), macKeys: ['mod+v'] },
   'edit.selectAll': builtIn('Select all', 'mod+a'),
+  'edit.nextMistake': builtIn('Next mistake in the YAML', 'F8'),
+  'edit.previousMistake': builtIn('Previous mistake in the YAML', 'shift+F8'),
+  'edit.fixMistake': builtIn('Fix the mistake in the YAML', 'mod+.'),
 
   'story.next': { ...keyOnly('Next chapter', 'ArrowRight'), repeats: true },
   'story.previous': { ...keyOnly('Previous chapter', 'ArrowLeft'), repeats: true },

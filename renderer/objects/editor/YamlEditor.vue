@@ -13,20 +13,23 @@ import {
   keymap,
   lineNumbers,
 } from '@codemirror/view'
-import { onBeforeUnmount, onMounted, shallowRef, useTemplateRef, watch } from 'vue'
+import { computed, onBeforeUnmount, onMounted, shallowRef, useTemplateRef, watch } from 'vue'
 import type { ManifestMistake } from '../../../preload/contract/manifest-check.ts'
 import { useDiscovery, type Resource } from '../../shared/api/discovery.ts'
-import { coalesce } from '../../shared/api/shared.ts'
 import { isThirdLevel } from '../../shared/design/keys.ts'
 import { schemaCompletion } from './completion.ts'
-import { cursorContext } from './cursor-context.ts'
+import { enterKey } from './enter-key.ts'
 import { exampleCompletion, insertExample } from './examples/insert.ts'
-import { SchemaReader, type Field } from './schema.ts'
-import { syntaxErrors } from './syntax-errors.ts'
-import { theme } from './theme.ts'
 import { fieldRange } from './field-range.ts'
+import FieldHelp from './FieldHelp.vue'
+import { applyFix, goToMark, runMarkKey, stepToMark } from './marks/commands.ts'
+import MistakeNote from './marks/MistakeNote.vue'
+import type { Mark } from './marks/mistakes.ts'
+import { useMarks } from './marks/use-marks.ts'
+import { SchemaReader } from './schema.ts'
+import { theme } from './theme.ts'
 
-/** A YAML editor with completion and help for the field at the cursor. The slot `empty` is shown while the text is blank. */
+/** A YAML editor with completion, field help and marked mistakes. The slot `empty` is shown while the text is blank. */
 const props = defineProps<{
   /** The text is not YAML. */
   plain?: boolean
@@ -48,42 +51,57 @@ const text = defineModel<string>({ required: true })
 const emit = defineEmits<{ save: []; review: [] }>()
 const discovery = useDiscovery()
 const host = useTemplateRef('host')
+const help = useTemplateRef('help')
 const schemas = new SchemaReader()
-const help = shallowRef<Field>()
-let view: EditorView | undefined
+const view = shallowRef<EditorView>()
+const { extension: marking, all: marks, current: mark } = useMarks(view, props)
+const isChecked = !props.plain && !props.readOnly
+const isBlank = computed(() => !/\S/.test(text.value))
+/** The view's text, kept so that a key turns the document into a string only once. */
+let viewText = text.value
 
-async function updateHelp(): Promise<void> {
-  const { doc, selection } = view!.state
-  const { apiVersion, kind, parents, key } = cursorContext(doc, selection.main.head)
-  const path = key ? [...parents, key] : [...parents]
-  // Keys of a map, such as labels, have no schema, so this falls back to the map's description.
-  for (; path.length > 0; path.pop()) {
-    const fields = await schemas.fields(apiVersion, kind, path.slice(0, -1))
-    if (fields.length === 0) continue
-    const unknown: Field = {
-      name: '',
-      type: '',
-      required: false,
-      hasFields: false,
-      values: [],
-      description: 'Not in the schema.',
-    }
-    help.value = { ...(fields.find(({ name }) => name === path.at(-1)) ?? unknown), name: path.join('.') }
-    return
-  }
-  help.value = undefined
-}
-const helpSoon = coalesce(150, () => void updateHelp())
+const focus = (): void => view.value?.focus()
+const startFrom = (resource: Resource): Promise<void> => insertExample(view.value!, resource, props.namespace)
 
 /** CodeMirror binds Ctrl+Alt+\, which is how many Windows layouts type a backslash. */
 function keepFromKeymaps(event: KeyboardEvent): void {
   if (isThirdLevel(event)) event.stopPropagation()
 }
 
+/** The keys of the mistakes also work from the note's buttons. */
+function onKey(event: KeyboardEvent): void {
+  if (!isChecked || !runMarkKey(view.value!, event)) return
+  event.preventDefault()
+  focus()
+}
+
+function showMark(): void {
+  goToMark(view.value!, mark.value!)
+  focus()
+}
+
+/** Steps from the mistake that the note shows, which need not be at the cursor. */
+function step(direction: 1 | -1): void {
+  stepToMark(view.value!, direction, mark.value)
+}
+
+function fix(fixed: Mark): void {
+  applyFix(view.value!, fixed)
+  focus()
+}
+
 function selectField(): void {
-  if (!view || !props.field) return
-  const [head, anchor] = fieldRange(view.state.doc.toString(), props.field)
-  view.dispatch({ selection: { anchor, head }, effects: EditorView.scrollIntoView(head, { yMargin: 100 }) })
+  if (!view.value || !props.field) return
+  const [head, anchor] = fieldRange(view.value.state.doc.toString(), props.field)
+  view.value.dispatch({ selection: { anchor, head }, effects: EditorView.scrollIntoView(head, { yMargin: 100 }) })
+}
+
+function goToLine(number: number | undefined): void {
+  if (!view.value || number === undefined) return
+  const { doc } = view.value.state
+  const line = doc.line(Math.max(1, Math.min(number, doc.lines)))
+  const anchor = line.from + line.text.search(/\S|$/)
+  view.value.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: 'center' }) })
 }
 
 onMounted(() => {
@@ -92,7 +110,7 @@ onMounted(() => {
     icons: false,
     interactionDelay: 0,
   })
-  view = new EditorView({
+  view.value = new EditorView({
     parent: host.value!,
     doc: text.value,
     extensions: [
@@ -105,7 +123,8 @@ onMounted(() => {
       indentUnit.of('  '),
       theme,
       EditorState.readOnly.of(props.readOnly),
-      props.plain ? [] : [yaml(), completion, syntaxErrors],
+      props.plain ? [] : [yaml(), enterKey, completion],
+      isChecked ? marking : [],
       EditorView.contentAttributes.of({ 'aria-label': props.plain ? 'Text' : 'YAML', tabindex: '0' }),
       keymap.of([
         { key: 'Mod-s', run: () => (emit('save'), true) },
@@ -118,105 +137,128 @@ onMounted(() => {
       ]),
       EditorView.updateListener.of((update) => {
         const external = update.transactions.some((transaction) => transaction.annotation(Transaction.remote))
-        if (update.docChanged && !external) text.value = update.state.doc.toString()
-        if (update.selectionSet && !props.plain) helpSoon.schedule()
+        if (update.docChanged && !external) text.value = viewText = update.state.doc.toString()
+        if (update.selectionSet) help.value?.follow(update.state)
       }),
     ],
   })
   selectField()
+  goToLine(props.line)
 })
 watch(() => props.field, selectField)
-onBeforeUnmount(() => {
-  helpSoon.cancel()
-  view?.destroy()
-})
+watch(() => props.line, goToLine, { flush: 'post' })
+onBeforeUnmount(() => view.value?.destroy())
 
 // Preserves the cursor's line and column when a live object updates.
 watch(text, (next) => {
-  if (!view || view.state.doc.toString() === next) return
-  const { doc, selection } = view.state
-  const insert = view.state.toText(next)
+  const isShown = next === viewText
+  viewText = next
+  if (!view.value || isShown) return
+  const { doc, selection } = view.value.state
+  const insert = view.value.state.toText(next)
   const before = doc.lineAt(selection.main.head)
   const after = insert.line(Math.min(before.number, insert.lines))
-  const top = view.scrollDOM.scrollTop
-  view.dispatch({
+  const top = view.value.scrollDOM.scrollTop
+  view.value.dispatch({
     changes: { from: 0, to: doc.length, insert },
     selection: { anchor: Math.min(after.to, after.from + selection.main.head - before.from) },
     annotations: [Transaction.remote.of(true), Transaction.addToHistory.of(false)],
   })
-  view.scrollDOM.scrollTop = top
+  view.value.scrollDOM.scrollTop = top
 })
-const startFrom = (resource: Resource): Promise<void> => insertExample(view!, resource, props.namespace)
-defineExpose({ focus: (): void => view?.focus() })
+defineExpose({ focus, goToLine })
 </script>
 
 <template>
-  <div class="yaml-editor">
-    <div class="text">
-      <div ref="host" class="host" @keydown.capture="keepFromKeymaps" />
-      <slot v-if="!/\S/.test(text)" name="empty" :start-from="startFrom" />
+  <div class="yaml-editor" @keydown="onKey">
+    <div class="parts">
+      <div class="text">
+        <div ref="host" class="host" @keydown.capture="keepFromKeymaps" />
+        <slot v-if="isBlank" name="empty" :start-from="startFrom" />
+      </div>
+      <div v-if="!plain" class="side">
+        <MistakeNote
+          v-if="mark"
+          class="mistake"
+          :mark="mark"
+          :index="marks.indexOf(mark)"
+          :count="marks.length"
+          @show="showMark"
+          @step="step"
+          @fix="fix"
+        />
+        <FieldHelp ref="help" class="field-help" :schemas="schemas" />
+      </div>
     </div>
-    <section v-if="!plain" class="help selectable" aria-label="Field help" tabindex="0">
-      <template v-if="help">
-        <p>
-          <strong class="fact"
-            ><template v-for="(step, index) in help.name.split(/(?=[.])/)" :key="index">{{ step }}<wbr /></template
-          ></strong>
-          <span class="third">{{ help.type }}{{ help.required ? ', required' : '' }}</span>
-        </p>
-        <p class="second">{{ help.description.replaceAll('`', '') }}</p>
-      </template>
-      <p v-else class="third">
-        Move the cursor to a field for help. <kbd>Ctrl</kbd> <kbd>Space</kbd> completes. <kbd>Esc</kbd> then
-        <kbd>Tab</kbd> leaves the editor.
-      </p>
-    </section>
   </div>
 </template>
 
 <style scoped>
 .yaml-editor {
-  display: flex;
+  container: yaml-editor / size;
   flex: 1;
-  flex-direction: column;
   min-height: 140px;
+}
+.parts,
+.side {
+  display: flex;
+  flex-direction: column;
+}
+.parts {
+  height: 100cqh;
 }
 .text {
   position: relative;
-  display: flex;
-  min-width: 0;
-}
-.text,
-.host {
   flex: 1;
+  min-width: 0;
   min-height: 0;
+}
+.host {
+  height: 100%;
   overflow: hidden;
 }
-.help {
+.side {
   flex: none;
-  height: 58px;
-  padding: 5px var(--space-4);
+  max-height: 55%;
   border-top: 1px solid var(--hairline);
-  outline-offset: -2px;
-  overflow: auto;
-  overflow-wrap: anywhere;
 }
-.help strong {
-  margin-right: 6px;
+.mistake,
+.field-help {
+  padding: 5px var(--space-3);
 }
-.help .second {
-  white-space: pre-line;
+.mistake {
+  min-height: 58px;
 }
-@container editor (min-width: 960px) {
-  .yaml-editor {
+.field-help {
+  height: 58px;
+}
+.mistake + .field-help {
+  display: none;
+}
+@container yaml-editor ((min-width: 760px) or ((min-width: 560px) and (max-height: 260px))) {
+  .parts {
     flex-direction: row;
   }
-  .help {
-    width: 32%;
-    height: auto;
-    padding: var(--space-2) var(--space-3);
+  .side {
+    width: clamp(240px, 32%, 400px);
+    max-height: none;
     border-top: 0;
     border-left: 1px solid var(--hairline);
+  }
+  .mistake,
+  .field-help {
+    padding-block: var(--space-2);
+  }
+  .mistake {
+    min-height: 0;
+  }
+  .field-help {
+    flex: 1 1 0;
+    min-height: 0;
+  }
+  .mistake + .field-help {
+    display: block;
+    border-top: 1px solid var(--hairline);
   }
 }
 </style>
