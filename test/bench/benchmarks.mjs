@@ -103,6 +103,13 @@ export const benchmarks = [
     measures: "A key's echo, Tab's list against kubectl get pods, and the CPU time of a long table",
     args: '[ROWS]',
   },
+  {
+    name: 'editor-typing',
+    file: 'editor-typing.ts',
+    baseline: 'optional',
+    measures: "A key's time in the YAML editor, in manifests of 40 and 2,000 lines",
+    args: '[KEYS]',
+  },
   { name: 'exec', measures: 'Round trip of kubectl exec' },
   { name: 'scheduler', measures: 'The scheduler alone: 10,000 pods on 1,000 nodes' },
   { name: 'pods', measures: '300 and 1,000 pods to Ready, against webernetes', args: '[--no-peer]' },
