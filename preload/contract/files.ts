@@ -71,6 +71,8 @@ export interface ChartSummary {
   readonly name: string
   readonly version: string
   readonly releaseName: string
+  /** Set by `files.placeChart`. Until then, the chart is rendered for `default`. */
+  readonly namespace?: string | undefined
   /** What its templates use that is not simulated. */
   readonly notes: readonly string[]
 }
@@ -104,6 +106,8 @@ export interface FileCalls {
   'files.allowOutside': Call<{ id: number }>
   /** Creates an untrusted lab. Like `files.openLesson`, it closes the file if it succeeds. */
   'files.importLab': Call<{ id: number; lab: string }>
+  /** Renders a chart again, for the namespace in which it is to be installed. */
+  'files.placeChart': Call<{ id: number; namespace: string }>
   /** Runs Helm in the lab that the window shows. */
   'files.installChart': Call<{ id: number; upgrade: boolean }>
   /** Starts a lesson, or adds a course and answers with its id. */

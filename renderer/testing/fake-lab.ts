@@ -264,6 +264,7 @@ export function fakeLab(
       'files.finishUpload': unsupported,
       'files.allowOutside': unsupported,
       'files.importLab': unsupported,
+      'files.placeChart': unsupported,
       'files.installChart': unsupported,
       'files.openLesson': unsupported,
       'files.restoreProgress': unsupported,

@@ -73,6 +73,17 @@ export function pairItems(before: unknown, after: unknown, fields: readonly stri
   return undefined
 }
 
+/** Fields that identify a list item, most reliable first. */
+const identities = ['uid', 'name', 'type', 'key', 'ip', 'containerPort', 'port', 'topologyKey', 'mountPath'] as const
+
+/** Like `byIndex`, but pairs list items by an identifying field, under keys such as `[web]`. Lists of scalars are whole. */
+export const byIdentity: Pairing = (before, after, path) => {
+  const isScalarList = Array.isArray(before) && Array.isArray(after) && ![...before, ...after].some(isObject)
+  if (isScalarList) return undefined
+  const items = pairItems(before, after, identities)
+  return items?.map(([name, old, now]) => [`[${name}]`, old, now]) ?? byIndex(before, after, path)
+}
+
 export interface Comparison {
   readonly pairing?: Pairing
   /** By default, bookkeeping up to the level `record`. */

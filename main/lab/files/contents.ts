@@ -14,6 +14,8 @@ export type FileSource =
       readonly areResults?: boolean
       /** The path is the folder into which a zip archive was unpacked. */
       readonly isUnzipped?: boolean
+      /** The namespace of a chart's release. */
+      readonly namespace?: string
     }
   | { readonly text: string; readonly name: string }
 

@@ -14,11 +14,15 @@ status=$?; cd /; rm -rf "$folder"; exit $status`
 export interface ChartInstall {
   readonly archive: Uint8Array
   readonly releaseName: string
+  readonly namespace?: string | undefined
   readonly upgrade: boolean
 }
 
 /** Runs Helm on the lab's first node, as the user would in the terminal. Rejects with Helm's output. */
-export function installChart({ bridge, state }: Lab, { archive, releaseName, upgrade }: ChartInstall): Promise<void> {
+export function installChart(
+  { bridge, state }: Lab,
+  { archive, releaseName, namespace = 'default', upgrade }: ChartInstall,
+): Promise<void> {
   if (!bridge) throw new LabUsageError(`the lab is ${state.phase}`)
   const thread = bridge as unknown as ConsoleBridge
   const id = nextId++
@@ -27,7 +31,7 @@ export function installChart({ bridge, state }: Lab, { archive, releaseName, upg
   const command = upgrade
     ? ['upgrade', releaseName, file, '--install', '--reset-values']
     : ['install', releaseName, file]
-  const argv = ['bash', '-c', script, 'bash', file, ...command, '--namespace', 'default']
+  const argv = ['bash', '-c', script, 'bash', file, ...command, '--namespace', namespace]
   const decoder = new TextDecoder()
   let output = ''
   return new Promise((resolve, reject) => {

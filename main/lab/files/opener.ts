@@ -93,6 +93,13 @@ export class Opener {
     void this.#read(file, { ...source, allowed: [...(source.allowed ?? []), outside] })
   }
 
+  /** Reads a chart again, for a namespace. */
+  placeChart(id: number, namespace: string): void {
+    const [file, { chart }] = this.opened(id, 'manifests')
+    if (!chart) throw new LabUsageError('this file is not a chart')
+    void this.#read(file, { ...(file.source as Extract<FileSource, { paths: unknown }>), namespace })
+  }
+
   /** Throws unless `id` is still open, and of one of the types. */
   opened<T extends FileSummary['type']>(id: number, ...types: T[]): [OpenFile, FileSummary & { type: T }] {
     const file = this.#file

@@ -104,6 +104,12 @@ describe('charts and kustomizations', () => {
     expect(files.sort()).toEqual(Object.keys(chart).map((path) => `Shop/${path}`))
   })
 
+  test('a chart is rendered for the namespace that it is given', async () => {
+    write({ ...chart, 'templates/map.yaml': map('{{ .Release.Namespace }}') }, 'shop')
+    const contents = await read('shop', { namespace: 'team' })
+    expect([namesIn(contents), contents.summary.chart.namespace]).toEqual([['ConfigMap/team'], 'team'])
+  })
+
   test.each(['app', 'app/kustomization.yaml'])('%s is a kustomization', async (name) => {
     write({ 'kustomization.yaml': 'namePrefix: dev-\nresources: [a.yaml]', 'a.yaml': map('a'), 'b.yaml': '{' }, 'app')
     expect(namesIn(await read(name))).toEqual(['ConfigMap/dev-a'])

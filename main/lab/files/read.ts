@@ -50,7 +50,7 @@ export async function readFiles({ source, kubernetesVersion }: ReadRequest): Pro
     if (source.isUnzipped && !zippedTypes.some((type) => type === single?.type))
       throw new InputError(`${paths[0]}: it holds no lesson with an index.json, no course and no results`)
     files = new ConfinedFiles([...found.map(({ path }) => path), ...(source.allowed ?? [])])
-    return await readIdentified(found, optionsFor(files, kubernetesVersion))
+    return await readIdentified(found, optionsFor(files, kubernetesVersion), source.namespace)
   } catch (error) {
     if (files?.outside) return { summary: { type: 'outside', outside: files.outside } }
     return refusal(error as Error, parents)
@@ -70,7 +70,11 @@ function readText(given: string, name: string): FileContents {
   }
 }
 
-async function readIdentified(found: readonly Identified[], options: ReadOptions): Promise<FileContents> {
+async function readIdentified(
+  found: readonly Identified[],
+  options: ReadOptions,
+  namespace: string | undefined,
+): Promise<FileContents> {
   const { type, path } = found[0]!
   if (type === 'lab') return { summary: { type }, path }
   if (type === 'kind') return { summary: kindSummary(textOf(readFileSync(path), path), path) }
@@ -90,7 +94,7 @@ async function readIdentified(found: readonly Identified[], options: ReadOptions
     if (!course) throw new InputError(`${path}: it has no lessons`)
     return { summary: { type, title: course.title, description: course.description }, path }
   }
-  if (type === 'chart') return readChartFile(path, options)
+  if (type === 'chart') return readChartFile(path, options, namespace)
   const { manifests } = await readPaths(
     found.map((each) => each.path),
     options,
@@ -98,8 +102,13 @@ async function readIdentified(found: readonly Identified[], options: ReadOptions
   return { summary: { type: 'manifests', objects: objectsOf(manifests) } }
 }
 
-async function readChartFile(path: string, options: ReadOptions): Promise<FileContents> {
+async function readChartFile(
+  path: string,
+  defaults: ReadOptions,
+  namespace: string | undefined,
+): Promise<FileContents> {
   const { readChart } = await import('../../cli/manifests/chart.node.ts')
+  const options = { ...defaults, namespace: namespace ?? defaults.namespace }
   const { manifests, notes, warnings, name, version, releaseName, pack } = await readChart(path, options)
   // Only `helm test` creates these.
   const isTest = ({ object }: Manifest): boolean =>
@@ -112,6 +121,7 @@ async function readChartFile(path: string, options: ReadOptions): Promise<FileCo
       name,
       version,
       releaseName,
+      ...(namespace && { namespace }),
       notes: [
         ...warnings.map((each) => each.replace(`${path}: `, '')),
         ...notes.map(({ feature }) => `Not simulated: ${feature}`),

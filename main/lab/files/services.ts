@@ -101,6 +101,7 @@ export function fileServices(
       'files.upload': ({ id, index, data }) => opener.upload(id, index, Buffer.from(data, 'base64')),
       'files.finishUpload': ({ id }) => act(() => opener.finishUpload(id)),
       'files.allowOutside': ({ id }) => act(() => opener.allowOutside(id)),
+      'files.placeChart': ({ id, namespace }) => act(() => opener.placeChart(id, String(namespace))),
       'files.importLab': ({ id, lab }) =>
         act(async () => {
           const { importLab } = await import('../checkpoints/import-lab.ts')

@@ -7,7 +7,8 @@ import { readJson } from '../../shared/api/client.ts'
 import { resourcePath } from '../../shared/api/discovery.ts'
 import { groupOf } from '../../../main/explain/objects/object.ts'
 import { draftKey, drafts, objectSource, setDraft, type DraftSource } from '../../objects/editor/drafts.ts'
-import { parseManifests, yamlOf, type Manifest } from '../../objects/editor/manifest.ts'
+import { yamlOf, type Manifest } from '../../objects/editor/manifest.ts'
+import { parseManifests } from '../../objects/editor/parse-manifests.ts'
 import { freeName } from '../../shell/labs/labs.ts'
 
 /** Makes a draft for each object of a fix, and returns their keys. Nothing is applied. */

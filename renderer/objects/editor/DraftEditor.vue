@@ -4,7 +4,6 @@ import type { ManifestMistake } from '../../../preload/contract/manifest-check.t
 import { useDiscovery } from '../../shared/api/discovery.ts'
 import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
-import { useLabSignal } from '../../shared/stores/lab-signal.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
@@ -12,13 +11,28 @@ import CommandHint from '../../shared/components/CommandHint.vue'
 import { counted } from '../../../main/text/number.ts'
 import { vFocus } from '../../shared/design/v-focus.ts'
 import { askFirst, waysBack } from '../../shared/stores/confirmation.ts'
-import { apply, dryRun, type Change } from './apply.ts'
+import { useApplyCommand } from './apply-command.ts'
+import { ApplyError } from './apply.ts'
 import ChangeList from './ChangeList.vue'
 import { useCurrentNamespace } from './current-namespace.ts'
 import { draftKey, drafts, setDraft, unstored, useDraftText, type DraftSource } from './drafts.ts'
+import { parseEdit, parseManifests } from './parse-manifests.ts'
+import { placeError } from './place-errors.ts'
+import { useReview } from './use-review.ts'
+import { Refused } from './write.ts'
 import YamlEditor from './YamlEditor.vue'
 
 const ExamplePicker = defineAsyncComponent(() => import('./examples/ExamplePicker.vue'))
+
+interface Failure {
+  readonly error: unknown
+  /** The index of the object that it concerns. */
+  readonly object?: number
+  /** What to say if the error has no line. */
+  readonly message: string
+  /** What to say beside its line. */
+  readonly summary?: string
+}
 
 /** The edit, dry-run and apply workflow. Use the source as the Vue `key`. */
 const props = defineProps<{
@@ -35,14 +49,25 @@ const props = defineProps<{
 }>()
 const emit = defineEmits<{ save: []; applied: [objects: readonly ApiObject[]]; discarded: [] }>()
 const { writesFromNow } = useCommands()
-const [lab, time, toasts, discovery, signal] = [useLab(), useTime(), useToasts(), useDiscovery(), useLabSignal()]
+const lab = useLab()
+const time = useTime()
+const toasts = useToasts()
+const discovery = useDiscovery()
+const root = useTemplateRef('root')
 const editor = useTemplateRef('editor')
 
 const key = draftKey(props.source)
 const text = useDraftText(props.source, () => props.saved)
-const namespace = useCurrentNamespace(props.source.type.endsWith('file') ? 'file' : 'draft')
-const changes = shallowRef<readonly Change[]>()
-const errors = shallowRef<readonly string[]>([])
+const isFile = props.source.type.endsWith('file')
+const namespace = useCurrentNamespace(isFile ? 'file' : 'draft')
+const applyCommand = useApplyCommand(() => props.command, text, namespace)
+const review = useReview(() => namespace.value)
+/** A rejection is shown in the text instead. */
+const changes = computed(() => (review.changes.value?.some(({ error }) => error) ? undefined : review.changes.value))
+const ownRefusals = shallowRef<readonly ManifestMistake[]>([])
+const allRefusals = computed(() => [...(props.refusals ?? []), ...ownRefusals.value])
+/** What has gone wrong, and has no line. */
+const failure = ref('')
 const busy = ref(false)
 let closed = false
 
@@ -50,51 +75,78 @@ const offline = computed(() => !lab.connected || !['ready', 'degraded'].includes
 const editsObject = computed(() => props.source.type === 'object' && props.source.lab === lab.state?.name)
 const base = computed(() => (editsObject.value ? drafts.get(key)?.base : undefined))
 const canApply = computed(() => !props.plain && !props.saveOnly)
-const canReview = computed(() => canApply.value && (drafts.has(key) || props.source.type.endsWith('file')))
+const canReview = computed(() => canApply.value && (drafts.has(key) || isFile))
+const shownCommand = computed(() => (editsObject.value ? props.command : applyCommand.value))
 const status = computed(() => {
   if (unstored.get(key) === 'failed') return 'This draft is not stored yet. Keep the window open, or copy the text.'
   if (unstored.get(key) === 'secret')
     return 'This draft may hold a secret of a real cluster, so it is not written to disk. It lasts until Orrery quits.'
   if (offline.value && drafts.has(key)) return 'The lab is not running. Your draft is kept.'
   if (busy.value && time.paused) return 'The clock is paused. The request waits until you resume.'
-  return props.notice
+  // A review says more about what has changed.
+  return changes.value ? undefined : props.notice
 })
 
 function edit(): void {
-  changes.value = undefined
+  review.close()
   void nextTick(() => editor.value?.focus())
 }
 
-async function attempt(work: () => Promise<void>): Promise<void> {
+/** Returns to the text, and shows each error on its line. */
+async function showErrors(sent: string, failures: readonly Failure[]): Promise<void> {
+  // A review can be refused while the user works elsewhere, because it follows the live objects.
+  if (root.value?.contains(document.activeElement)) edit()
+  else review.close()
+  const question = { text: sent, namespace: namespace.value, base: base.value }
+  const placed = await Promise.all(failures.map(({ error, object }) => placeError(question, error, object)))
+  // The lines refer to the text that was sent.
+  if (sent === text.value) ownRefusals.value = placed.flat()
+  const messages = failures.map(({ message, summary }, index) => (placed[index]!.length > 0 ? summary : message))
+  failure.value = messages.find(Boolean) ?? ''
+}
+
+async function showRejections(): Promise<void> {
+  const failures = (review.changes.value ?? []).flatMap(({ error, title }, object) =>
+    error ? [{ error, object, message: `${title}: ${error.message}` }] : [],
+  )
+  if (failures.length > 0) await showErrors(text.value, failures)
+}
+
+async function attempt(work: (sent: string) => Promise<void>): Promise<void> {
   if (busy.value || offline.value || !canReview.value) return
+  const sent = text.value
   busy.value = true
-  errors.value = []
+  failure.value = ''
+  ownRefusals.value = []
   try {
-    await work()
+    await work(sent)
   } catch (error) {
+    const { message } = error as Error
     if (closed) toasts.failure(`${props.source.name} was not applied`, error)
-    errors.value = [(error as Error).message]
-    edit()
+    else if (!(error instanceof ApplyError)) await showErrors(sent, [{ error, message }])
+    else if (error.cause instanceof Refused) {
+      const { cause, applied, summary } = error
+      await showErrors(sent, [{ error: cause, object: applied.length, message, summary }])
+    } else {
+      await showRejections()
+      failure.value = message
+    }
   } finally {
     busy.value = false
   }
 }
 
-const review = (): Promise<void> =>
-  attempt(async () => {
-    const reviewed = text.value
-    const result = await dryRun(reviewed, base.value, signal)
-    errors.value = result
-      .filter(({ outcome }) => outcome === 'Rejected')
-      .map(({ title, message }) => `${title}: ${message}`)
-    if (errors.value.length === 0 && reviewed === text.value) changes.value = result
+const openReview = (): Promise<void> =>
+  attempt(async (sent) => {
+    const original = base.value === undefined ? undefined : parseManifests(base.value)[0]
+    await review.open(original ? [parseEdit(sent, original)] : parseManifests(sent), original)
+    await showRejections()
   })
 
 const submit = (): Promise<void> =>
-  attempt(async () => {
-    const sent = text.value
+  attempt(async (sent) => {
     const writes = writesFromNow()
-    const objects = await apply(sent, base.value, signal)
+    const objects = await review.apply()
     const only = objects.length === 1 && objects[0]
     toasts.note('Applied', only ? `${only.kind} ${only.metadata.name}` : counted(objects.length, 'object'), writes)
     if (objects.some(({ kind }) => kind === 'CustomResourceDefinition')) await discovery.refresh()
@@ -118,18 +170,20 @@ async function discard(): Promise<void> {
     return toasts.failure('The draft was not discarded', error)
   }
   setDraft(props.source)
-  errors.value = []
+  failure.value = ''
+  ownRefusals.value = []
   edit()
   emit('discarded')
 }
 
-watch(text, () => (changes.value = undefined))
+watch(text, review.close)
+watch(review.changes, () => busy.value || showRejections())
 onBeforeUnmount(() => (closed = true))
-defineExpose({ edit, review })
+defineExpose({ edit, review: openReview })
 </script>
 
 <template>
-  <div class="draft-editor" @keydown.esc="changes && ($event.stopPropagation(), edit())">
+  <div ref="root" class="draft-editor" @keydown.esc="changes && ($event.stopPropagation(), edit())">
     <YamlEditor
       v-show="!changes"
       ref="editor"
@@ -140,24 +194,20 @@ defineExpose({ edit, review })
       :namespace="namespace"
       :base="base"
       :syntax-only="saveOnly"
-      :refusals="refusals"
+      :refusals="allRefusals"
       @save="emit('save')"
-      @review="review"
+      @review="openReview"
     >
       <!-- The picker would cover a third line. -->
       <template v-if="canApply && text.length < 2" #empty="{ startFrom }">
-        <ExamplePicker :file-name="source.type.endsWith('file') ? source.name : undefined" @choose="startFrom" />
+        <ExamplePicker :file-name="isFile ? source.name : undefined" @choose="startFrom" />
       </template>
     </YamlEditor>
-    <ChangeList v-if="changes" :changes="changes" />
-    <div v-if="errors.length" class="error selectable" role="alert" tabindex="0">
-      <p v-for="(error, index) in errors" :key="index">
-        {{ error.length > 2000 ? `${error.slice(0, 2000)}…` : error }}
-      </p>
-    </div>
+    <ChangeList v-if="changes" :changes="changes" :namespace="review.usedNamespace.value" />
+    <p v-if="failure" class="failure selectable" role="alert">{{ failure }}</p>
     <p v-if="status" class="status" role="status">{{ status }}</p>
     <div class="foot">
-      <CommandHint v-if="canApply" class="command" :command="command" />
+      <CommandHint v-if="canApply && shownCommand" class="command" :command="shownCommand" />
       <div v-if="changes" class="buttons">
         <button class="button" @click="edit">Back to editing</button>
         <button v-focus class="button primary" :disabled="offline" @click="submit">
@@ -166,9 +216,16 @@ defineExpose({ edit, review })
       </div>
       <div v-else class="buttons">
         <button v-if="drafts.has(key)" class="button" @click="discard">Discard…</button>
-        <button v-if="canReview" class="button" :class="{ primary: !offline }" :disabled="offline" @click="review">
+        <button
+          v-if="canReview"
+          class="button"
+          :class="{ primary: !offline && !isFile }"
+          :disabled="offline"
+          @click="openReview"
+        >
           {{ busy ? 'Checking…' : 'Review and apply' }}
         </button>
+        <slot name="actions" />
       </div>
     </div>
   </div>
@@ -181,18 +238,15 @@ defineExpose({ edit, review })
   flex-direction: column;
   min-height: 0;
 }
-.error,
+.failure,
 .status,
 .foot {
   flex: none;
   padding: 6px var(--space-4);
   border-top: 1px solid var(--hairline);
 }
-.error {
-  max-height: 100px;
-  background: var(--danger-quiet);
+.failure {
   color: var(--danger);
-  overflow: auto;
   overflow-wrap: anywhere;
 }
 .status {

@@ -4,7 +4,6 @@ import { expect, it } from 'vitest'
 import { cursorContext } from './cursor-context.ts'
 import { diffLines } from './diff-lines.ts'
 import DiffLines from './DiffLines.vue'
-import { parseManifests } from './manifest.ts'
 
 const pod = 'apiVersion: v1\nkind: "Pod"\nmetadata: {name: a}\n'
 
@@ -17,18 +16,6 @@ it.each([
   const text = `kind: Service\n---\n${pod}${body}`
   const context = cursorContext(Text.of(text.replace('|', '').split('\n')), text.indexOf('|'))
   expect(context).toMatchObject({ apiVersion: 'v1', kind: 'Pod', parents, siblings })
-})
-
-it.each([
-  ['no objects', '---\n# nothing\n'],
-  ['line 4 needs apiVersion', `${pod}---\nkind: Pod`],
-  ['line 8', `${pod}---\n${pod}a: b: c`],
-  ['Markdown fence', ['```yaml', pod, '```'].join('\n')],
-  ['non-breaking spaces', pod.replace(' ', '\u00a0')],
-  ['more than 200 objects', `${pod}---\n`.repeat(201)],
-  ['larger than 3 MiB', ' '.repeat(4e6)],
-])('rejects a manifest: %s', (message, text) => {
-  expect(() => parseManifests(text)).toThrow(message)
 })
 
 it('truncates a long diff, reports the number of omitted lines, and opens them', async () => {

@@ -1,5 +1,4 @@
 import { formatYaml } from '../../../main/api/machinery/codec/yaml-format.ts'
-import { parseYaml } from '../../../main/api/machinery/codec/yaml.ts'
 import { isObject, type JsonObject } from '../../../main/api/machinery/json-value.ts'
 import type { ApiObject } from '../../../main/explain/objects/object.ts'
 
@@ -17,46 +16,9 @@ export function isManifestFile(path: string, text: string): boolean {
   return !isHelmTemplate && !toolFiles.test(path.slice(path.lastIndexOf('/') + 1))
 }
 
-/** Parses YAML or JSON manifests as kubectl does. Line numbers in errors are relative to the whole input. */
-export function parseManifests(text: string): Manifest[] {
-  if (text.length > charactersMax) throw new Error('The manifest is larger than 3 MiB. Use kubectl apply.')
-  const objects: Manifest[] = []
-  let linesBefore = 0
-  for (const part of text.split(/^---(?:[ \t].*)?$/m)) {
-    const value = parsePart(part, linesBefore)
-    const isList = isObject(value) && String(value['kind']).endsWith('List') && Array.isArray(value['items'])
-    for (const item of isList ? (value['items'] as unknown[]) : value === null ? [] : [value]) {
-      const missing = missingField(item)
-      if (missing) throw new Error(`The document at line ${linesBefore + 1} needs ${missing}, as a string.`)
-      if (objects.push(item as Manifest) > objectsMax) {
-        throw new Error(`The manifest has more than ${objectsMax} objects. Use kubectl apply.`)
-      }
-    }
-    linesBefore += part.split('\n').length - 1
-  }
-  if (objects.length === 0) throw new Error('The manifest has no objects.')
-  return objects
-}
-
-function parsePart(part: string, linesBefore: number): unknown {
-  try {
-    return parseYaml(part) ?? null
-  } catch (cause) {
-    const shift = (_: string, line: string): string => `line ${Number(line) + linesBefore}`
-    throw new Error((cause as Error).message.replace(/line (\d+)/g, shift) + pasteHint(part), { cause })
-  }
-}
-
-function pasteHint(text: string): string {
-  if (/^```/m.test(text)) return '. Remove the Markdown fence (```).'
-  return text.includes('\u00a0') ? '. Replace the non-breaking spaces, which are shown as dots.' : ''
-}
-
-function missingField(item: unknown): string | undefined {
-  const { apiVersion, kind, metadata } = isObject(item) ? item : ({} as JsonObject)
-  const name = isObject(metadata) && (metadata['name'] ?? metadata['generateName'])
-  const fields = Object.entries({ apiVersion, kind, 'metadata.name': name })
-  return fields.find(([, value]) => typeof value !== 'string' || value === '')?.[0]
+/** Sets the namespace of an object that names none. */
+export function inNamespace<T extends ApiObject>(object: T, namespace: string | undefined): T {
+  return object.metadata.namespace || !namespace ? object : { ...object, metadata: { ...object.metadata, namespace } }
 }
 
 function omit<T extends object>(value: T, ...keys: string[]): T {
@@ -79,3 +41,11 @@ export function userFields(object: Manifest): Manifest {
   const isEmpty = isObject(annotations) && Object.keys(annotations).length === 0
   return { ...omit(object, 'status'), metadata: isEmpty ? metadata : { ...metadata, annotations } }
 }
+
+/** Returns what `kubectl apply` last sent for the object, which is empty if it never did. */
+export function lastAppliedOf({ metadata }: ApiObject): JsonObject {
+  return JSON.parse(metadata.annotations?.[lastApplied] || '{}') as JsonObject
+}
+
+export const titleOf = ({ kind, metadata: { namespace, name } }: Manifest): string =>
+  `${kind} ${namespace ? `${namespace}/` : ''}${name ?? ''}`

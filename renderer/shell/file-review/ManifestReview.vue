@@ -1,8 +1,9 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, ref, shallowRef, watch } from 'vue'
+import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { hookAnnotation, type OpenedFile } from '../../../preload/contract/files.ts'
-import { applyObjects, dryRunObjects, type Change } from '../../objects/editor/apply.ts'
-import type { Manifest } from '../../objects/editor/manifest.ts'
+import { useCurrentNamespace } from '../../objects/editor/current-namespace.ts'
+import { inNamespace, type Manifest } from '../../objects/editor/manifest.ts'
+import { useReview } from '../../objects/editor/use-review.ts'
 import { referenceTo, type ApiObject } from '../../../main/explain/objects/object.ts'
 import { useDiscovery } from '../../shared/api/discovery.ts'
 import TabRow from '../../shared/design/TabRow.vue'
@@ -11,7 +12,6 @@ import { readJson } from '../../shared/api/client.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { counted } from '../../../main/text/number.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
-import { useLabSignal } from '../../shared/stores/lab-signal.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { secretMask } from '../../../main/explain/objects/secret-mask.ts'
 import { maskOf } from '../../../main/explain/diagnosis/secret-masking.ts'
@@ -31,7 +31,8 @@ const ManifestPicture = defineAsyncComponent(() => import('../../map/application
 const props = defineProps<{ file: OpenedFile & { type: 'manifests' } }>()
 const { id, name, chart } = props.file
 const objects = props.file.objects as readonly Manifest[]
-const [lab, labSignal, showApplied] = [useLab(), useLabSignal(), useShowApplied()]
+const lab = useLab()
+const showApplied = useShowApplied()
 const { writesFromNow } = useCommands()
 const target = useTarget(chart !== undefined)
 const { obstacle } = target
@@ -41,7 +42,10 @@ const { busy, error, attempt, isClosed } = useAttempt()
 const isHook = (object: Manifest): boolean =>
   chart !== undefined && Boolean(object.metadata.annotations?.[hookAnnotation])
 const checked = objects.filter((object) => !isHook(object))
-const changes = shallowRef<ReadonlyMap<Manifest, Change>>()
+const current = useCurrentNamespace('file')
+const namespace = computed(() => (chart ? (chart.namespace ?? 'default') : current.value))
+const review = useReview(() => namespace.value)
+const changes = computed(() => review.changes.value && new Map(review.changes.value.map((each) => [each.object, each])))
 const isUpgrade = ref(false)
 const checks = ref(0)
 const discovery = useDiscovery()
@@ -60,7 +64,7 @@ const masked = computed(() => {
 
 async function releaseExists(release: string): Promise<boolean> {
   const selector = encodeURIComponent(`owner=helm,name=${release}`)
-  const path = `/api/v1/namespaces/default/secrets?labelSelector=${selector}`
+  const path = `/api/v1/namespaces/${encodeURIComponent(namespace.value)}/secrets?labelSelector=${selector}`
   // If the API server fails, the dry run says why.
   const list = await readJson<{ items: readonly unknown[] }>(path).catch(() => undefined)
   return Boolean(list?.items.length)
@@ -69,15 +73,15 @@ async function releaseExists(release: string): Promise<boolean> {
 watch(
   [() => obstacle.value === undefined, checks],
   async ([isFree], _, onCleanup) => {
-    changes.value = undefined
+    review.close()
     if (!isFree) return
     const stale = new AbortController()
     onCleanup(() => stale.abort())
-    const results = await dryRunObjects(checked, undefined, stale.signal).catch(() => undefined)
-    const exists = chart !== undefined && (await releaseExists(chart.releaseName))
-    if (!results || stale.signal.aborted) return
-    isUpgrade.value = exists
-    changes.value = new Map(checked.map((object, index) => [object, results[index]!]))
+    // The lab reads a chart before it knows the window's namespace, on which the templates may depend.
+    if (chart && !chart.namespace && current.value !== namespace.value)
+      return void attempt('The chart was not read', () => call('files.placeChart', { id, namespace: current.value }))
+    if (chart) isUpgrade.value = await releaseExists(chart.releaseName)
+    if (!stale.signal.aborted) await review.open(checked)
   },
   { immediate: true },
 )
@@ -88,10 +92,8 @@ const rejectedCount = computed(() => checked.length - accepted.value.length)
 /** Rejected objects come first, so that none hides below the fold. */
 const listed = computed(() => [...checked.filter(isRejected), ...accepted.value, ...objects.filter(isHook)])
 /** Only a dry run fills in the namespace, and some objects have had none. */
-function placed(object: ApiObject): ApiObject {
-  if (object.metadata.namespace || !discovery.forKind(referenceTo(object))?.namespaced) return object
-  return { ...object, metadata: { ...object.metadata, namespace: 'default' } }
-}
+const placed = (object: ApiObject): ApiObject =>
+  discovery.forKind(referenceTo(object))?.namespaced ? inNamespace(object, namespace.value) : object
 const asStored = computed(() =>
   objects.filter((object) => !isRejected(object)).map((object) => placed(changes.value?.get(object)?.result ?? object)),
 )
@@ -113,15 +115,16 @@ async function submit(): Promise<void> {
     const upgrade = isUpgrade.value
     const writes = writesFromNow()
     let made: readonly Manifest[] = accepted.value
-    if (chart) await call('files.installChart', { id, upgrade })
-    else made = await applyObjects(made, undefined, labSignal)
+    if (chart) await review.applyWith(() => call('files.installChart', { id, upgrade }))
+    else made = await review.apply()
     const title = chart ? `${upgrade ? 'Upgraded' : 'Installed'} the release ${chart.releaseName}` : `Applied ${name}`
     // A user who has hidden the review is doing something else by now.
     const takesView = !isClosed()
     await call('files.close', { id })
     await showApplied(title, made, takesView, writes)
   })
-  if (!succeeded) checks.value++
+  // A failed install leaves a release behind.
+  if (!succeeded && chart) isUpgrade.value = await releaseExists(chart.releaseName)
 }
 </script>
 
@@ -136,11 +139,13 @@ async function submit(): Promise<void> {
       <template v-if="chart">
         {{ isUpgrade ? 'Upgrades' : 'Installs' }} the Helm release <b>{{ chart.releaseName }}</b> in
         <b :class="{ real: lab.remote }">{{ target.name.value }}</b>, with chart version {{ chart.version }} and its
-        default values.
+        default values. Its namespace is <b>{{ namespace }}</b>.
       </template>
       <template v-else>
         Applies {{ counted(objects.length, 'object') }} to <b :class="{ real: lab.remote }">{{ target.name.value }}</b>.
-        {{ lab.remote ? 'Objects that name no namespace go to “default”.' : '' }}
+        <template v-if="review.usedNamespace.value">
+          Objects that name no namespace go to <b>{{ review.usedNamespace.value }}</b>.
+        </template>
       </template>
     </template>
     <TabRow v-if="hasPicture" v-model="tab" class="views" :tabs="['Objects', 'Picture']" label="Show" />

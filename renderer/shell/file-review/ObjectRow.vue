@@ -1,20 +1,22 @@
 <script setup lang="ts">
 import { ChevronRight } from '@lucide/vue'
 import { computed, ref } from 'vue'
-import type { Change } from '../../objects/editor/apply.ts'
+import ChangeNews from '../../objects/editor/ChangeNews.vue'
 import { diffLines } from '../../objects/editor/diff-lines.ts'
 import DiffLines from '../../objects/editor/DiffLines.vue'
 import { userFields, yamlOf, type Manifest } from '../../objects/editor/manifest.ts'
+import type { ReviewedChange } from '../../objects/editor/use-review.ts'
 import type { TextMask } from '../../../main/api/machinery/masking/text-mask.ts'
 import { maskedData } from '../../../main/explain/objects/secret-mask.ts'
 import SecretsButton from '../../shared/components/SecretsButton.vue'
 import StateMark from '../../shared/design/StateMark.vue'
 
-const props = defineProps<{ object: Manifest; change: Change | undefined; isHook: boolean; masked: TextMask }>()
+const props = defineProps<{ object: Manifest; change: ReviewedChange | undefined; isHook: boolean; masked: TextMask }>()
 const isOpen = ref(false)
 const showsSecrets = ref(false)
 const plain = computed(() => {
-  const { live, result } = props.change ?? {}
+  const { target, result } = props.change ?? {}
+  const live = target?.live
   return { file: props.object, before: live && userFields(live), after: result && userFields(result) }
 })
 const hidden = computed(() => maskedData(plain.value, props.masked))
@@ -29,7 +31,8 @@ const message = computed(() => {
   return text && text.length > 1_000 ? `${text.slice(0, 1_000)}…` : text
 })
 const name = computed(() => {
-  const { namespace, name, generateName } = props.object.metadata as Manifest['metadata'] & { generateName?: string }
+  const { metadata } = props.change?.target?.object ?? props.object
+  const { namespace, name, generateName } = metadata as Manifest['metadata'] & { generateName?: string }
   return `${namespace && namespace !== 'default' ? `${namespace}/` : ''}${name ?? `${generateName}…`}`
 })
 const isRejected = computed(() => props.change?.outcome === 'Rejected')
@@ -53,6 +56,7 @@ const outcome = computed(() => {
     <p v-if="message" class="message selectable" :class="{ rejected: isRejected }">
       {{ message }}
     </p>
+    <ChangeNews class="news" :news="change?.news.map((each) => masked(each)) ?? []" />
     <div v-if="isOpen" class="yaml selectable">
       <SecretsButton v-if="hidden !== plain" v-model="showsSecrets" class="reveal" />
       <template v-if="change?.outcome === 'Update'">
@@ -106,6 +110,9 @@ li + li {
   padding: 0 var(--space-3) var(--space-2);
   color: var(--warning);
   font-size: var(--size-text);
+}
+.news {
+  padding-inline: var(--space-3);
 }
 .rejected {
   color: var(--danger);

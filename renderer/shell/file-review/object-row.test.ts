@@ -9,11 +9,16 @@ const stored = (pin: string) => ({ apiVersion: 'v1', kind: 'Secret', metadata, d
 const copy = { apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { key: 'https://ann:open-sesame@db' } }
 
 test.each([
-  [secret, { outcome: 'Update', live: stored('0815'), result: stored('4711') }, 'pin: •••••• (changed)', btoa('0815')],
+  [
+    secret,
+    { outcome: 'Update', target: { object: secret, live: stored('0815') }, result: stored('4711') },
+    'pin: •••••• (changed)',
+    btoa('0815'),
+  ],
   [secret, { outcome: 'Rejected', message: 'Invalid value: "open-sesame"' }, 'Invalid value: "••••••"', '4711'],
   [copy, { outcome: 'Create' }, 'ann:••••••@db', 'open-sesame'],
 ])('a review shows secret values only on request: %#', async (object, change, masked, value) => {
-  const props = { object, change, isHook: false, masked: secretMask([secret], () => []) }
+  const props = { object, change: { news: [], ...change }, isHook: false, masked: secretMask([secret], () => []) }
   const view = mount(ObjectRow, { props: props as never })
   await view.find('button').trigger('click')
   expect(view.text()).toContain(masked)

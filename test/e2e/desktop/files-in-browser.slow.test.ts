@@ -121,12 +121,14 @@ describe('opening files in a browser', () => {
     await dropFiles(page, [write('app', { 'templates/b.yaml': map('taken') })])
     await button('Upgrade').click({ trial: true })
     await shell('kubectl create configmap taken')
+    await dialog().getByText('kubectl-create created this object meanwhile').waitFor()
     await button('Upgrade').click()
     await dialog()
       .getByRole('alert')
       .getByText(/UPGRADE FAILED.*"taken"/s)
       .waitFor()
     await shell('kubectl delete configmap taken')
+    await dialog().getByText('was deleted meanwhile').waitFor()
     await close('Upgrade')
     expect(JSON.parse(await shell('helm list -o json'))).toMatchObject([
       { name: 'app', revision: '2', status: 'deployed' },

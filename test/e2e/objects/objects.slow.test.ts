@@ -293,6 +293,25 @@ test('applies objects that depend on each other, and completes and edits a custo
   await see(/nginx/, field('Log'))
 })
 
+test('a review follows a change from outside, and names it', async () => {
+  const path = `${core}/configmaps/contested`
+  await api(`${core}/configmaps`, 'POST', { metadata: { name: 'contested' }, data: { size: 'one' } })
+  await inspect('configmaps', 'contested', 'YAML')
+  await activate(field('YAML'), 'Control+Home')
+  await press('ArrowDown', 'ArrowDown', 'End')
+  await page.keyboard.insertText('-mine')
+  await review()
+  expect(await changedLines()).toEqual(['-  size: one', '+  size: one-mine'])
+  await api(`${path}?fieldManager=rival`, 'PATCH', { data: { size: 'five' } })
+  await see('rival changed data.size from one to five', field('Dry run'))
+  expect(await changedLines()).toEqual(['-  size: five', '+  size: one-mine'])
+  await expectAccessible(page, 'main, aside')
+  await confirm()
+  expect((await api(path)).data).toEqual({ size: 'one-mine' })
+  await api(path, 'DELETE')
+  await activate(button('Close the inspector'))
+})
+
 const longName = 'n'.repeat(253)
 
 test('an edit of a 1 MB object survives a rejection, a reload and a concurrent change', async () => {

@@ -10,7 +10,7 @@ import SectionList from '../../parts/SectionList.vue'
 import { age } from '../../parts/value.ts'
 import { wordFor } from '../../../shared/api/resource-word.ts'
 import type { AuthoredLine } from './authors.ts'
-import { managedFieldsOf } from './managed-lines.ts'
+import { managedFieldsOf } from '../../../../main/explain/objects/field-managers.ts'
 
 const props = defineProps<{ object: ApiObject; lines: readonly AuthoredLine[] }>()
 const emit = defineEmits<{ find: [line: AuthoredLine | undefined] }>()

@@ -1,9 +1,10 @@
 import { listText } from '../../../dashboards/picture/words.ts'
+import { managedFieldsOf } from '../../../../main/explain/objects/field-managers.ts'
 import { pathText } from '../../../../main/explain/objects/field-path.ts'
 import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import type { ObjectReader } from '../../../../main/explain/objects/relations/object-reader.ts'
 import { instantText, sentences } from '../frame/effects.ts'
-import { managedFieldsOf, type ManagedLine } from './managed-lines.ts'
+import type { ManagedLine } from './managed-lines.ts'
 import { doubtOf, noManager, originOf, type Origin } from './origins.ts'
 
 export interface AuthoredLine extends ManagedLine {

@@ -1,5 +1,5 @@
-import type { ManagedFieldsEntry, ObjectMeta } from '../../../../main/api/generated/types.ts'
-import { isObject, type JsonObject } from '../../../../main/api/machinery/json-value.ts'
+import type { JsonObject } from '../../../../main/api/machinery/json-value.ts'
+import { childNode, managedFieldsOf } from '../../../../main/explain/objects/field-managers.ts'
 import type { FieldPath } from '../../../../main/explain/objects/field-path.ts'
 import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import { typeOf } from '../../../../main/explain/objects/relations/object-reader.ts'
@@ -33,18 +33,6 @@ const valueLengthMax = 60
 /** Further lines are not shown. */
 export const managedLinesMax = 5_000
 
-export const managedFieldsOf = (object: ApiObject): readonly ManagedFieldsEntry[] =>
-  (object.metadata as ObjectMeta).managedFields ?? []
-
-/** A list item is named by its key fields, its value or its index. */
-function itemNode(node: JsonObject, item: unknown, index: number): unknown {
-  if (!isObject(item)) return node[`v:${JSON.stringify(item)}`] ?? node[`i:${index}`]
-  const matches = (element: string): boolean =>
-    element.startsWith('k:') &&
-    Object.entries(JSON.parse(element.slice(2)) as JsonObject).every(([key, value]) => item[key] === value)
-  return node[`k:${JSON.stringify({ name: item['name'] })}`] ?? node[Object.keys(node).find(matches) ?? `i:${index}`]
-}
-
 /**
  * An object's YAML, with each line's managers. FieldsV1 writes an atomic map, which is owned whole, like a map that was
  * sent empty and then defaulted. `isAtomic` tells them apart.
@@ -63,8 +51,8 @@ export function managedLines(object: ApiObject, isAtomic: (path: readonly string
     const last = steps.at(-1)!
     const keys = steps.filter((step) => typeof step === 'string')
     const own = claims.flatMap(({ manager, node }) => {
-      const child = typeof last === 'number' ? itemNode(node, value, last) : node[`f:${last}`]
-      return isObject(child) ? [{ manager, node: child }] : []
+      const child = childNode(node, last, value)
+      return child ? [{ manager, node: child }] : []
     })
     const whole = own.filter(({ node }) => Object.keys(node).length === 0).map(({ manager }) => manager)
     const line = { path: keys.join('.'), steps, managers: [...inherited, ...whole] }

@@ -1,6 +1,7 @@
 import { computed, ref, shallowReactive, shallowRef, watch, type ComputedRef, type Ref } from 'vue'
 import { readJson } from '../../../shared/api/client.ts'
 import { resourcePath, useDiscovery } from '../../../shared/api/discovery.ts'
+import { managedFieldsOf } from '../../../../main/explain/objects/field-managers.ts'
 import { referenceTo, type ApiObject } from '../../../../main/explain/objects/object.ts'
 import { isAvailable } from '../../../shared/bridge/availability.ts'
 import { countText } from '../../../../main/text/number.ts'
@@ -8,7 +9,7 @@ import { useDiagnosisVisibility } from '../../../shared/stores/diagnosis-visibil
 import { SchemaReader } from '../../editor/schema.ts'
 import { useLists } from '../../parts/use-lists.ts'
 import { withAuthors, type AuthoredLine } from './authors.ts'
-import { managedFieldsOf, managedLines, managedLinesMax } from './managed-lines.ts'
+import { managedLines, managedLinesMax } from './managed-lines.ts'
 
 interface Authors {
   /** The object with its managedFields. */

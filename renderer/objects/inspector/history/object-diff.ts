@@ -1,12 +1,5 @@
 import { stringify } from 'yaml'
-import { isObject } from '../../../../main/api/machinery/json-value.ts'
-import {
-  byIndex,
-  changesBetween,
-  isBookkeeping,
-  pairItems,
-  type Pairing,
-} from '../../../../main/api/machinery/object-changes.ts'
+import { byIdentity, changesBetween, isBookkeeping } from '../../../../main/api/machinery/object-changes.ts'
 import type { FieldPath } from '../../../../main/explain/objects/field-path.ts'
 
 /** One field that differs between two versions of an object. */
@@ -19,19 +12,9 @@ export interface Change {
   readonly after?: string
 }
 
-/** Fields that identify a list element, most reliable first. */
-const identities = ['uid', 'name', 'type', 'key', 'ip', 'containerPort', 'port', 'topologyKey', 'mountPath'] as const
-
-const pairing: Pairing = (before, after, path) => {
-  const isScalarList = Array.isArray(before) && Array.isArray(after) && ![...before, ...after].some(isObject)
-  if (isScalarList) return undefined
-  const items = pairItems(before, after, identities)
-  return items?.map(([name, old, now]) => [`[${name}]`, old, now]) ?? byIndex(before, after, path)
-}
-
 /** Diffs two versions of an object, with spec changes first. List elements are matched by their identifying field. */
 export function differences(before: unknown, after: unknown): Change[] {
-  return changesBetween(before, after, { pairing, isIgnored: (path) => isBookkeeping(path, 'version') })
+  return changesBetween(before, after, { pairing: byIdentity, isIgnored: (path) => isBookkeeping(path, 'version') })
     .sort((a, b) => weightOf(a.path) - weightOf(b.path))
     .map((change) => ({
       path: change.path.reduce(childPath, ''),

@@ -1,0 +1,20 @@
+<script setup lang="ts">
+import CauseText from '../../shared/design/CauseText.vue'
+
+/** What other clients have done to a reviewed object. The region exists while it is empty, so that news is announced. */
+defineProps<{ news: readonly string[] }>()
+</script>
+
+<template>
+  <div class="change-news selectable" aria-live="polite">
+    <p v-for="sentence in news" :key="sentence"><CauseText :text="sentence" /></p>
+  </div>
+</template>
+
+<style scoped>
+p {
+  margin-block: 6px;
+  color: var(--warning);
+  font-size: var(--size-text);
+}
+</style>
