@@ -4,6 +4,7 @@ import type { EtcdCalls } from '../../preload/contract/etcd.ts'
 import type { FaultCalls } from '../../preload/contract/faults.ts'
 import type { ImageCalls, ImageStreams } from '../../preload/contract/images.ts'
 import type { ManifestCalls } from '../../preload/contract/manifest-check.ts'
+import type { NodeFileCalls, NodeFileStreams } from '../../preload/contract/node-files.ts'
 import type { ObserveCalls, ObserveStreams } from '../../preload/contract/observe.ts'
 import type { PacketCalls } from '../../preload/contract/packet.ts'
 import type { ArgumentOf, EventOf, ResultOf } from '../../preload/contract/services.ts'
@@ -29,6 +30,8 @@ import { debuggerService } from './debugger-service.node.ts'
 import { readEtcd, readHistory } from './etcd-service.node.ts'
 import { manifestCalls } from './manifest-service.node.ts'
 import { withMask } from './masked-streams.node.ts'
+import { nodeFileCalls } from './node-file-service.node.ts'
+import { editorWaits } from '../node-commands/editor/editor-waits.ts'
 import { idleMonitorOf, waking, withPace } from './paced-streams.node.ts'
 import { listenTime, listenTimeline, timeCalls } from './time-service.node.ts'
 import { listenTraffic, trafficCalls } from './traffic-service.node.ts'
@@ -46,6 +49,7 @@ type ThreadCalls = ApiCalls &
   FaultCalls &
   ImageCalls &
   ManifestCalls &
+  NodeFileCalls &
   PacketCalls &
   TrafficCalls &
   RoutingCalls
@@ -53,6 +57,7 @@ type ThreadStreams = ApiStreams &
   DebuggerStreams &
   HintStreams &
   ImageStreams &
+  NodeFileStreams &
   ObserveStreams &
   TimeStreams &
   TrafficStreams &
@@ -96,6 +101,7 @@ export function threadServices(cluster: Cluster): ThreadServices {
       'images.findMissing': ({ images }) => cluster.images.findMissing(images),
       'images.setPlaceholder': (choice) => (cluster.images.choose(choice), null),
       ...manifestCalls(cluster),
+      ...nodeFileCalls(cluster),
       ...timeCalls(cluster),
       'time.healthAt': ({ at }) =>
         health.history.at(Math.min(bounded(at, 0, Number.MAX_SAFE_INTEGER), cluster.kernel.now())),
@@ -163,6 +169,7 @@ export function threadServices(cluster: Cluster): ThreadServices {
       'observe.work': (query, emit) => listenWork(observer, query, emit),
       'observe.trace': ({ rootId }, emit) => observer.listenTrace(rootId, emit),
       'hints.state': (_, emit) => hints.listen(emit),
+      'nodeFile.waits': (_, emit) => editorWaits(cluster.kernel).listen(emit),
       'images.state': (_, emit) => observer.poller.follow(() => cluster.images.state(), emit),
       'time.timeline': (_, emit) => listenTimeline(cluster, emit),
       'traffic.state': (_, emit) => listenTraffic(cluster, emit),

@@ -31,6 +31,7 @@ const groupNeeds: Readonly<Record<GroupOf<CallName>, HostFeature | null>> = {
   lab: null,
   lesson: null,
   manifest: null,
+  nodeFile: null,
   observe: null,
   packet: null,
   picture: null,

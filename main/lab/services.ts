@@ -1,6 +1,7 @@
 import { BridgeError, type Bridge } from '../../preload/contract/bridge.ts'
 import type { ContainerFiles } from '../../preload/contract/topics/container-files.ts'
 import type { LabState } from '../../preload/contract/lab.ts'
+import type { NodeFileCalls } from '../../preload/contract/node-files.ts'
 import type {
   ArgumentOf,
   CallName,
@@ -78,6 +79,12 @@ export function labServices(
     <N extends CallName>(name: N) =>
     (argument: ArgumentOf<Calls[N]>): Promise<ResultOf<Calls[N]>> =>
       thread().call(name, argument)
+  const editorCall =
+    <N extends keyof NodeFileCalls>(name: N) =>
+    (argument: ArgumentOf<Calls[N]>): Promise<ResultOf<Calls[N]>> => {
+      if (current.lab.options.exam) throw new BridgeError({ code: 'invalid', message: 'in an exam, use vim or nano' })
+      return thread().call(name, argument)
+    }
   const relayStream =
     <N extends StreamName>(name: N) =>
     (
@@ -122,6 +129,9 @@ export function labServices(
       'manifest.check': (question) => (current.lab.options.exam ? [] : thread().call('manifest.check', question)),
       'manifest.placeRefusal': (question) =>
         current.lab.options.exam ? [] : thread().call('manifest.placeRefusal', question),
+      'nodeFile.read': editorCall('nodeFile.read'),
+      'nodeFile.write': editorCall('nodeFile.write'),
+      'nodeFile.endWait': editorCall('nodeFile.endWait'),
       'observe.rootOf': relayCall('observe.rootOf'),
       // A note from a task's set-up could name the fault.
       'observe.noteList': () => (current.lab.options.exam ? noNotes : thread().call('observe.noteList', null)),
@@ -267,6 +277,7 @@ export function labServices(
       'observe.story': relayStream('observe.story'),
       'observe.work': relayStream('observe.work'),
       'observe.trace': relayStream('observe.trace'),
+      'nodeFile.waits': relayStream('nodeFile.waits'),
       'images.state': relayStream('images.state'),
       'time.timeline': relayStream('time.timeline'),
       'time.state': relayStream('time.state'),

@@ -20,12 +20,20 @@ test.each<[string, (text: string) => Buffer]>([
   expect(readFileSync(join(root, path))).toEqual(encode('a: é\nb: 2\n'))
 })
 
+test('a file with mixed line endings keeps those of its unchanged lines', async () => {
+  writeFileSync(join(root, 'mixed'), 'a\r\nb\nc\rd')
+  await write({ path: 'mixed', base: 'a\nb\nc\nd', text: 'a\nnew\nb\nc\nd' })
+  expect(readFileSync(join(root, 'mixed'), 'utf8')).toBe('a\r\nnew\r\nb\nc\rd')
+})
+
 test('a refused write changes nothing', async () => {
   const path = 'app/a.yaml'
   await write({ path, text: 'one' })
   expect(list(null)).toContain(path)
   expect(() => write({ path, text: 'two' })).toThrow('already exists')
-  expect(() => write({ path, text: 'two', base: 'zero' })).toThrow('changed on disk')
+  expect(() => write({ path, text: 'two', base: 'zero' })).toThrow('changed during your edit')
+  expect(() => write({ path: 'gone/a', text: 'two', base: 'zero' })).toThrow('was deleted')
+  expect([read({ path: 'gone/a' }), list(null).includes('gone/a')]).toEqual([null, false])
   expect(() => write({ path, text: 'x'.repeat(4e6), base: 'one' })).toThrow('3 MiB')
   expect(() => write({ path: 'app/../b', text: '' })).toThrow('inside the workspace')
   expect(() => write({ path: 'app/b?', text: '' })).toThrow('valid on Windows')

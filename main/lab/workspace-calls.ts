@@ -3,10 +3,7 @@ import { BridgeError } from '../../preload/contract/bridge.ts'
 import type { LabServices } from '../../preload/contract/services.ts'
 import type { WorkspaceCalls } from '../../preload/contract/workspace.ts'
 import { WorkspaceFolder, workspaceLimits } from '../cluster/console/workspace-folder.node.ts'
-import { editableText, type EditableText } from './host/editable-text.ts'
-
-const bytesMax = 3 * 1_048_576
-const tooLarge = 'the editor handles files up to 3 MiB'
+import { editableBytesMax, editableText, requireUnchanged, type EditableText } from '../kernel/editable-text.ts'
 
 /** The editor's access to the workspace, under the same rules as the node's mount. */
 export function workspaceCalls(root: () => string): Pick<LabServices['calls'], keyof WorkspaceCalls> {
@@ -21,7 +18,7 @@ export function workspaceCalls(root: () => string): Pick<LabServices['calls'], k
   }
   return {
     'workspace.list': () => list(new WorkspaceFolder(root())),
-    'workspace.read': ({ path }) => at(path, read).text,
+    'workspace.read': ({ path }) => at(path, read)?.text ?? null,
     'workspace.write': ({ path, text, base }) => at(path, (folder, parts) => (write(folder, parts, text, base), null)),
   }
 }
@@ -40,26 +37,22 @@ function list(folder: WorkspaceFolder): string[] {
   return files
 }
 
-function read(folder: WorkspaceFolder, path: string[]): EditableText {
-  const bytes = Buffer.from(folder.read(path, 0, bytesMax + 1))
-  if (bytes.length > bytesMax) throw new Error(tooLarge)
-  return editableText(bytes)
+/** Returns undefined if the file does not exist. */
+function read(folder: WorkspaceFolder, path: string[]): EditableText | undefined {
+  const exists = path.every((_, index) => folder.stat(path.slice(0, index + 1)))
+  return exists ? editableText(folder.read(path, 0, editableBytesMax + 1)) : undefined
 }
 
 function write(folder: WorkspaceFolder, path: string[], text: string, base: string | undefined): void {
+  const existing = read(folder, path)
+  if (existing && base === undefined) throw new Error('the file already exists')
+  requireUnchanged(existing, base ?? '', text)
+  const bytes = (existing ?? editableText(new Uint8Array(0))).encode(text)
   for (let depth = 1; depth < path.length; depth++) {
     if (!folder.stat(path.slice(0, depth))) folder.create(path.slice(0, depth), 'directory', 0o755)
   }
-  const stat = folder.stat(path)
-  if (stat && base === undefined) throw new Error('the file already exists')
-  const existing = stat && read(folder, path)
-  if (existing && existing.text !== base) {
-    throw new Error('the file changed on disk. Save your version under another name, or discard it.')
-  }
-  const bytes = existing?.encode(text) ?? Buffer.from(text)
-  if (bytes.length > bytesMax) throw new Error(tooLarge)
   const temporary = [...path.slice(0, -1), `.${randomUUID()}.tmp`]
-  folder.create(temporary, 'file', stat?.mode ?? 0o644)
+  folder.create(temporary, 'file', folder.stat(path)?.mode ?? 0o644)
   try {
     folder.write(temporary, 0, bytes)
     folder.rename(temporary, path)

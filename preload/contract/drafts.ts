@@ -1,6 +1,6 @@
 /** The object, file or new manifest that a draft edits. */
 export interface DraftSource {
-  /** A `file` is in the workspace, and a `node-file` on a lesson's first node, or named `machine:path`. */
+  /** A `file` is in the workspace, and a `node-file` on the first node, unless it is named `machine[ (temporary)]:path`. */
   readonly type: 'object' | 'file' | 'node-file' | 'new'
   /** '' for a new manifest, which belongs to no lab. */
   readonly lab: string

@@ -1,5 +1,3 @@
-import type { NodeFile } from './finding.ts'
-
 /** A longer command is offered as an edit. */
 export const readableCommandMax = 200
 
@@ -49,13 +47,6 @@ export type TrialResult =
 export interface FixCalls {
   /** Runs a fix in the shown lab, and stops at the first command that fails. */
   'fix.apply': { readonly argument: FixRequest; readonly result: FailedCommand | null }
-  /** For a fix that is made in the editor. A file that does not exist is empty. */
-  'fix.readFile': { readonly argument: NodeFile; readonly result: string }
-  /** Refused if the file no longer holds `base`. */
-  'fix.writeFile': {
-    readonly argument: NodeFile & { readonly text: string; readonly base: string }
-    readonly result: null
-  }
 }
 
 export interface FixStreams {

@@ -1,4 +1,5 @@
 import type { ShownFinding } from './finding.ts'
+import type { EditedFile } from './terminal-marks.ts'
 
 /** Says why a command in a simulated terminal failed or found nothing, and what to do. */
 export interface Hint {
@@ -25,8 +26,8 @@ export interface Hint {
   readonly hasSecrets?: boolean | undefined
   /** The text of a kind configuration, from which the window offers to create a lab. */
   readonly kindConfig?: string | undefined
-  /** The line of a manifest that the text is about, counted from 1. `path` is `-` for standard input. */
-  readonly place?: { readonly path: string; readonly line: number } | undefined
+  /** The line of a manifest that the text is about, counted from 1. `path` is `-` for standard input, which has no `file`. */
+  readonly place?: { readonly path: string; readonly line: number; readonly file?: EditedFile | undefined } | undefined
 }
 
 /** Lessons and cards ask for such commands on purpose, and explain their effects themselves. */

@@ -247,10 +247,6 @@ export interface LessonCalls {
   'lesson.startOver': Action
   /** A picture that the open page names, as a `data:` URL. */
   'lesson.picture': { readonly argument: { readonly source: string }; readonly result: string }
-  /** One of the lesson's `files`. It is empty if it does not exist. */
-  'lesson.readFile': { readonly argument: { readonly path: string }; readonly result: string }
-  /** Refused if the file no longer holds `base`. */
-  'lesson.writeFile': Action<{ readonly path: string; readonly text: string; readonly base: string }>
   /** Publishes a port of the lesson's node number `host` (from 1) on this computer. */
   'lesson.trafficUrl': { readonly argument: { readonly host: number; readonly port: number }; readonly result: string }
   'lesson.openDrill': Action<{ readonly seed: number }>

@@ -22,6 +22,7 @@ import type { HintStreams } from './hints.ts'
 import type { LabCalls, LabStreams } from './lab.ts'
 import type { LessonCalls, LessonStreams, ReopenCalls } from './lessons.ts'
 import type { ManifestCalls } from './manifest-check.ts'
+import type { NodeFileCalls, NodeFileStreams } from './node-files.ts'
 import type { ObserveCalls, ObserveStreams } from './observe.ts'
 import type { PacketCalls } from './packet.ts'
 import type { PictureCalls, PictureStreams } from './picture.ts'
@@ -67,6 +68,7 @@ export interface Calls
     TrashCalls,
     LessonCalls,
     ManifestCalls,
+    NodeFileCalls,
     SettingsCalls,
     FaultCalls,
     FileCalls,
@@ -103,6 +105,7 @@ export interface Streams
     ForwardStreams,
     HintStreams,
     ImageStreams,
+    NodeFileStreams,
     ObserveStreams,
     PictureStreams,
     RehearsalStreams,

@@ -78,6 +78,15 @@ export interface EditedLine {
   readonly isSearching?: true
 }
 
+/** A node's file, as the window's editor reads and writes it. */
+export interface EditedFile {
+  readonly machine: string
+  /** Absolute, with its links resolved. */
+  readonly path: string
+  /** A command such as `kubectl edit` made it for one edit, so its draft must not outlast that command. */
+  readonly isTemporary?: boolean | undefined
+}
+
 /** What happens at one point of the output. `shell` tells a shell's moments from those of one that it started. */
 export type Moment =
   /** The last row of a prompt starts here. `isContinued` is true for the later lines of one command. */
@@ -95,6 +104,11 @@ export type Moment =
   /** The running line started a command that has a story. */
   | { readonly type: 'command'; readonly id: string }
   | { readonly type: 'end'; readonly shell: string; readonly status: number }
+  /** `code` asks for the editor. Without files, it asks for the editor's list. */
+  | {
+      readonly type: 'edit'
+      readonly files: readonly { readonly file: EditedFile; readonly line?: number | undefined }[]
+    }
   /** The login was lost, with all its shells. */
   | { readonly type: 'lost' }
 

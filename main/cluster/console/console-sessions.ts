@@ -2,10 +2,11 @@ import type { Mark } from '../../../preload/contract/terminal-marks.ts'
 import type { HostSession } from '../../node-commands/host/session.ts'
 import { decodeBase64 } from '../../api/machinery/codec/base64.ts'
 import type { Cluster } from '../cluster.ts'
+import { applyEditorInput, type EditorInput } from './editor-inputs.ts'
 import { jumpHostLogin } from './jump-host-login.ts'
 import { jumpHostOf } from './jump-host.ts'
 
-/** The label of recorded terminal inputs. */
+/** The label of the recorded inputs of terminals and the editor. */
 export const consoleLabel = 'console'
 
 /** Opens a login shell or runs a command on a machine. `id` is unique within one console. */
@@ -71,7 +72,8 @@ export class ConsoleSessions {
   }
 
   /** Applies an input. A replay passes no listener. */
-  apply(input: ConsoleInput, listener: ConsoleListener = noopListener): void {
+  apply(input: ConsoleInput | EditorInput, listener: ConsoleListener = noopListener): void {
+    if (!('id' in input)) return void applyEditorInput(this.#cluster, input)
     if (entersLine(input)) this.#cluster.observer.log.lineEntered()
     if (input.type === 'open') return this.#open(input, listener)
     const session = this.#running.get(input.id)

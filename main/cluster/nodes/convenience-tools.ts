@@ -16,6 +16,7 @@ export function conveniencePrograms(host: () => Host): (readonly [string, Progra
     )
   return [
     ...companions.map((name) => [name, companion(name)] as const),
+    ['code', lazyProgram(async () => (await import('../../node-commands/editor/code.ts')).codeProgram(host()))],
     [help, lazyProgram(async () => (await import('./help-keys.ts')).helpWithKeys)],
   ]
 }
@@ -26,5 +27,6 @@ export function installConveniences(root: DirectoryInode, { exam, spec }: Cluste
     if (!at(root, `${folder}/${program}`)) root.plant(`${folder}/${program}`, new FileInode('', { program }))
   }
   install('usr/libexec', help)
+  install('usr/bin', 'code')
   if (!spec.empty) for (const name of companions) install('usr/bin', name)
 }

@@ -1,5 +1,6 @@
 import type { ShownFinding } from '../../../preload/contract/finding.ts'
 import type { Hint } from '../../../preload/contract/hints.ts'
+import type { EditedFile } from '../../../preload/contract/terminal-marks.ts'
 import type { Snapshot } from '../diagnosis/snapshot.ts'
 import { findingsOf } from '../diagnosis/findings.ts'
 import { NotSimulatedError } from '../../kernel/not-simulated.ts'
@@ -157,8 +158,13 @@ async function unmaskedHint(
   // For a wait that timed out, the useful fact is what the object was waiting for.
   const awaited = remedyIn(line.runs.filter(({ argv, exitCode }) => exitCode !== 0 && argv.includes('wait')))
   if (awaited) return awaited
+  const fileOf = ({ cwd }: CommandRun, given: string): EditedFile | undefined => {
+    const path = given !== '-' && new NodeFiles(line.host.files, cluster.kernel.readings, cwd, onRead).realPath(given)
+    return path ? { machine, path } : undefined
+  }
   const hintOf = (run: CommandRun, typed: TypedCommand | undefined, advice: Advice): Omit<Hint, 'id'> => {
-    const { topic, place, rule, finding, findingId } = advice
+    const { topic, rule, finding, findingId } = advice
+    const place = advice.place && { ...advice.place, file: fileOf(run, advice.place.path) }
     const text = withFullStop(advice.text)
     const correction = typed && correctionOf(line, typed, run, advice)
     const about = { machine, commandId: run.commandId, finding, findingId }

@@ -22,12 +22,11 @@ import { continuationOf, type Continuation } from './attempts/continuation.ts'
 import { readCourse } from './progress/course.ts'
 import { drill } from './format/drill.ts'
 import type { CardStanding, ExamEvidence } from './progress/evidence.ts'
-import { commandsOf, consoleOf, lessonLab } from './attempts/lesson-lab.ts'
+import { consoleOf, lessonLab } from './attempts/lesson-lab.ts'
 import type { Lesson } from './format/lesson.ts'
 import { loadLesson } from './format/load.ts'
 import { findSubject, lessonFrom } from './format/subjects.ts'
 import { fitsAhead } from './attempts/next-attempt.ts'
-import { NodeFiles } from './runner/node-files.ts'
 import { emptyProgress, ProgressFile, type Progress } from './progress/progress-file.ts'
 import { SavedAttempts, type SavedAttempt } from './attempts/saved-attempts.ts'
 import type { LessonSession } from './attempts/session.ts'
@@ -275,12 +274,6 @@ export class LessonController {
 
   picture(source: string): string {
     return this.#attempt().session.picture(String(source))
-  }
-
-  /** For the files that the lesson's pages open. */
-  nodeFiles(path: string): NodeFiles {
-    if (!this.#attempt().state.files?.includes(path)) throw new LabUsageError('this lesson does not open that file')
-    return new NodeFiles(commandsOf(this.#current.lab))
   }
 
   /** The URL on this computer of a port of the lesson's first, second, … node. */

@@ -78,8 +78,6 @@ export function lessonServices(
       'lesson.predict': ({ choice }) => act((lessons) => lessons.predict(choice)),
       'lesson.startOver': () => act((lessons) => lessons.startOver()),
       'lesson.picture': ({ source }) => ask((lessons) => lessons.picture(source)),
-      'lesson.readFile': ({ path }) => ask((lessons) => lessons.nodeFiles(path).read(path)),
-      'lesson.writeFile': ({ path, text, base }) => act((lessons) => lessons.nodeFiles(path).write(path, text, base)),
       'lesson.trafficUrl': ({ host, port }) => ask((lessons) => lessons.trafficUrl(host, port)),
       'lesson.openDrill': ({ seed }) => act((lessons) => lessons.openDrill(seed)),
       'lesson.chooseFolder': () => {

@@ -1,15 +1,12 @@
 import type { BisectStreams } from '../../../preload/contract/bisect.ts'
 import { BridgeError } from '../../../preload/contract/bridge.ts'
-import type { NodeFile } from '../../../preload/contract/finding.ts'
 import { trialLimits, type FixCalls, type FixStreams } from '../../../preload/contract/fixes.ts'
 import type { LabServices } from '../../../preload/contract/services.ts'
-import type { ConsoleBridge } from '../../cluster/console/console-services.ts'
 import { findChange } from '../bisect/find-change.ts'
 import { orRefusal, runCommands, type Refusal } from '../branches/hidden-branch.ts'
 import type { TrailKeeper } from '../branches/trail-keeper.ts'
 import { rethrow } from '../errors/rethrow.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
-import { NodeFiles } from '../lessons/runner/node-files.ts'
 import type { CurrentLab } from '../lifecycle/current-lab.ts'
 import type { Lab } from '../lifecycle/lab.ts'
 import { tryFix } from './trial.ts'
@@ -50,13 +47,6 @@ export function fixServices(
     if (current.lab.options.exam) throw new LabUsageError('an exam offers no fixes')
     return current.lab
   }
-  const filesOf = ({ machine, path }: NodeFile): NodeFiles => {
-    const { bridge, state } = shown()
-    if (!bridge) throw new LabUsageError('the lab is not running')
-    if (!state.nodes.includes(machine) || typeof path !== 'string' || !path.startsWith('/'))
-      throw new LabUsageError('a file needs a node of this lab and an absolute path')
-    return new NodeFiles((command) => (bridge as unknown as ConsoleBridge).call('console.run', { ...command, machine }))
-  }
   const { trails } = branching
   const ask = <T>(question: () => Promise<T>): Promise<T> => Promise.resolve().then(question).catch(rethrow)
 
@@ -83,8 +73,6 @@ export function fixServices(
   return {
     calls: {
       'fix.apply': ({ commands }) => ask(async () => (await runCommands(shown(), checked(commands))) ?? null),
-      'fix.readFile': (file) => ask(() => filesOf(file).read(file.path)),
-      'fix.writeFile': (file) => ask(() => filesOf(file).write(file.path, file.text, file.base)).then(() => null),
     },
     streams: {
       'fix.try': ({ findingId, commands }, emit, end) => {

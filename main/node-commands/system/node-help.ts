@@ -16,7 +16,7 @@ const groups: Readonly<Record<string, readonly HelpRow[]>> = {
     ['crictl docker podman', 'inspect containers, build images'],
   ],
   Files: [
-    ['vim nano less', 'edit or read a file'],
+    ['code vim nano less', 'edit or read a file'],
     ['grep jq yq', 'filter text, JSON and YAML'],
   ],
   Network: [

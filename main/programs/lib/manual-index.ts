@@ -18,6 +18,7 @@ chown: change file owners
 clear reset: clear the terminal:
 cloud-provider-kind: enable this lab's load balancers and Gateways
 cmp: compare two files byte by byte
+code: open files in the window's editor
 colordiff: compare files, in colour: [DIFF OPTIONS] FILE FILE
 column: arrange text in columns
 comm: compare two sorted files

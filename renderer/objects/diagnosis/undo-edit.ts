@@ -6,11 +6,12 @@ import { chained } from '../../../main/text/shell-command.ts'
 import { resourcePath } from '../../../main/explain/objects/resources.ts'
 import { readJson } from '../../shared/api/client.ts'
 import { useDiscovery } from '../../shared/api/discovery.ts'
-import { call } from '../../shared/bridge/bridge.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { freeName } from '../../shell/labs/labs.ts'
-import { draftKey, drafts, nodeFileSource, objectSource, setDraft, type DraftSource } from '../editor/drafts.ts'
+import { draftKey, drafts, objectSource, setDraft, type DraftSource } from '../editor/drafts.ts'
+import { readFile } from '../editor/file-contents.ts'
+import { sourceOf } from '../editor/file-source.ts'
 import { yamlOf, type Manifest } from '../editor/manifest.ts'
 import type { ObjectReference } from '../../../main/explain/objects/object.ts'
 
@@ -41,8 +42,9 @@ function fileEdit(machine: string, { path, splices }: LineEdit): UndoEdit {
   return {
     title: `Restore ${path} on ${machine}`,
     async open() {
-      const base = await call('fix.readFile', { machine, path })
-      show(nodeFileSource(labName(), { machine, path }), base, withSplices(base, splices))
+      const source = sourceOf({ machine, path })
+      const base = (await readFile(source)) ?? ''
+      show(source, base, withSplices(base, splices))
     },
   }
 }

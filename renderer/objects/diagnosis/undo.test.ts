@@ -192,7 +192,7 @@ test("a long undo of a node's file opens as an edit of that file", async () => {
   const { call } = bridge()
   useBridge({
     ...bridge(),
-    call: (name, argument) => (name === 'fix.readFile' ? Promise.resolve('a\nb\nc\nd\n') : call(name, argument)),
+    call: (name, argument) => (name === 'nodeFile.read' ? Promise.resolve('a\nb\nc\nd\n') : call(name, argument)),
   } as never)
   const splices = [
     { start: 0, count: 0, lines: ['x', 'y'] },

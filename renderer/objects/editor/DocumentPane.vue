@@ -1,83 +1,112 @@
 <script setup lang="ts">
-import { useEventListener } from '@vueuse/core'
 import { computed, nextTick, onMounted, ref, useTemplateRef, watch } from 'vue'
 import { resourceName, useDiscovery } from '../../shared/api/discovery.ts'
 import { referenceTo, type ApiObject } from '../../../main/explain/objects/object.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
+import { reportFailure } from '../../shared/stores/report-failure.ts'
+import { useTerminals } from '../../shared/stores/terminals.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { buildCommand } from '../../../main/text/build-command.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
+import { commandKeyText, keyText } from '../../shared/design/keys.ts'
 import { vFocus } from '../../shared/design/v-focus.ts'
+import { useCodeCommand } from './code-command.ts'
 import DocumentFrame from './DocumentFrame.vue'
 import DraftEditor from './DraftEditor.vue'
-import { draftKey, drafts, nodeFileOf, setDraft, shortName, type DraftSource } from './drafts.ts'
-import { isManifestFile } from './manifest.ts'
+import { draftKey, drafts, setDraft, shortName, type DraftSource } from './drafts.ts'
+import FileConflict from './FileConflict.vue'
+import { useFileContents } from './file-contents.ts'
+import { fileName, fileOf } from './file-source.ts'
+import { useFollowedFile } from './followed-file.ts'
+import { useOpenedFiles } from './opened-files.ts'
 
-/** Edits one workspace file, lesson file or draft. Use the source as the Vue `key`. */
+/** Edits one file or draft. Use the source as the Vue `key`. */
 const props = defineProps<{ source: DraftSource }>()
 const [lab, navigation, toasts, discovery] = [useLab(), useNavigation(), useToasts(), useDiscovery()]
+const [lesson, terminals] = [useLesson(), useTerminals()]
+const [contents, opened, code] = [useFileContents(), useOpenedFiles(), useCodeCommand()]
 const editor = useTemplateRef('editor')
 
-const draft = computed(() => drafts.get(draftKey(props.source)))
-const foreign = props.source.lab !== '' && props.source.lab !== lab.state?.name
-const lesson = useLesson()
-const isLessonFile = props.source.type === 'node-file' && lesson.state?.files?.includes(props.source.name) === true
-const fixedFile = foreign ? undefined : nodeFileOf(props.source)
-const onNode = isLessonFile || fixedFile !== undefined
-const isFile = onNode || (props.source.type === 'file' && !foreign)
-const saved = ref(draft.value?.base)
-const readError = ref('')
+const key = draftKey(props.source)
+const draft = computed(() => drafts.get(key))
+const file = fileOf(props.source)
+const onNode = file !== undefined && props.source.type === 'node-file'
+const { content, readError, wasDeleted, kind, refusals, read } = useFollowedFile(props.source)
+const firstBase = draft.value?.base
+const saved = computed(() => (content.value === undefined ? firstBase : (content.value ?? '')))
+const conflict = computed(() => {
+  const [theirs, base] = [content.value, draft.value?.base]
+  return theirs === undefined || base === undefined || (theirs ?? '') === base ? undefined : { theirs, base }
+})
+const isUnsaved = computed(() => draft.value !== undefined || content.value === null)
+const wait = computed(() => code.waitsFor(props.source)[0])
+const line = ref<number>()
 const saveError = ref('')
 /** Set while the Save as form is open. */
 const newPath = ref<string>()
-const nodePath = onNode ? props.source.name : `/root/workspace/${props.source.name}`
-const command = buildCommand('kubectl apply', [], { '-f': isFile ? nodePath : '-' })
+const command = buildCommand('kubectl apply', [], { '-f': file?.path ?? '-' })
 const sentence = computed(() => {
   if (lab.remote) return `Draft. Applying it changes the real cluster ${lab.remote.context}.`
-  if (foreign) return `Draft from lab ${props.source.lab}. Applying or saving it changes lab ${lab.state?.name}.`
-  const place = onNode ? `On ${fixedFile?.machine ?? lab.state?.nodes[0]}` : '~/workspace'
-  return isFile ? `${place} · ${draft.value ? 'unsaved changes' : 'saved'}` : 'Draft, not applied yet'
+  if (!file && props.source.lab !== '' && props.source.lab !== lab.state?.name)
+    return `Draft from lab ${props.source.lab}. Applying or saving it changes lab ${lab.state?.name}.`
+  if (!file) return 'Draft, not applied yet'
+  const place = onNode ? `On ${file.machine}` : '~/workspace'
+  if (draft.value) return `${place} · unsaved changes`
+  if (content.value === null) return `${place} · ${wasDeleted.value ? 'deleted' : 'new file'}, saving creates it`
+  return content.value === undefined ? place : `${place} · saved`
 })
 
-async function read(): Promise<void> {
+/** Resolves with whether the file was saved. `overwrites` is the other side of a conflict. */
+async function saveFile(overwrites?: string): Promise<boolean> {
   try {
-    if (fixedFile) saved.value = await call('fix.readFile', fixedFile)
-    else if (isFile)
-      saved.value = await call(onNode ? 'lesson.readFile' : 'workspace.read', { path: props.source.name })
+    await contents.save(props.source, overwrites)
+    saveError.value = ''
+    return true
   } catch (error) {
-    readError.value = (error as Error).message
+    await read()
+    saveError.value = conflict.value ? 'Not saved. Choose a version first.' : `Not saved. ${(error as Error).message}`
+    return false
   }
 }
-const refresh = (): void => void read()
 
-async function write(path: string): Promise<void> {
-  const { text, base } = draft.value ?? { text: saved.value ?? '', base: saved.value ?? '' }
-  const inPlace = isFile && path === props.source.name
+async function saveAs(path: string): Promise<void> {
+  const text = draft.value?.text ?? saved.value ?? ''
+  if (file && path === props.source.name) return void ((await saveFile()) && cancel())
   try {
-    if (fixedFile) await call('fix.writeFile', { ...fixedFile, text, base })
-    else if (onNode) await call('lesson.writeFile', { path, text, base })
-    else await call('workspace.write', { path, text, ...(inPlace && { base }) })
+    await call('workspace.write', { path, text })
   } catch (error) {
     saveError.value = `Not saved. ${(error as Error).message}`
     return
   }
-  saveError.value = ''
-  newPath.value = undefined
-  if (inPlace) saved.value = text
   // Keeps any edits typed while the save was in progress.
-  if (!draft.value || draft.value.text === text) setDraft(props.source)
-  else if (inPlace) setDraft(props.source, { base: text, text: draft.value.text })
-  if (onNode) return
-  if (!inPlace) toasts.note('Saved', path)
+  if (draft.value?.text === text) setDraft(props.source)
+  toasts.note('Saved', path)
   navigation.go('editor', 'file', path)
 }
 
 function save(): void {
-  if (isFile) void write(props.source.name)
+  if (file) void saveFile()
   else newPath.value = 'manifest.yaml'
+}
+
+async function endWait(isCancelled: boolean): Promise<void> {
+  if (!wait.value || (!isCancelled && !(await saveFile()))) return
+  await code.end(props.source, isCancelled).catch(reportFailure('The terminal still waits'))
+}
+
+async function settle(side: 'mine' | 'theirs'): Promise<void> {
+  editor.value?.edit()
+  if (side === 'mine') return void (await saveFile(conflict.value?.theirs ?? ''))
+  try {
+    await call('drafts.discard', props.source)
+    setDraft(props.source)
+    saveError.value = ''
+  } catch (error) {
+    toasts.failure('The draft was not discarded', error)
+  }
 }
 
 function cancel(): void {
@@ -88,14 +117,14 @@ function cancel(): void {
 
 function discarded(): void {
   saveError.value = ''
-  if (isFile) refresh()
+  if (file) void read()
   else navigation.go('editor')
 }
 
 function showApplied(objects: readonly ApiObject[]): void {
   // A lesson checks the file as well as the object.
   if (onNode && draft.value) save()
-  if (isFile || draft.value) return
+  if (file || draft.value) return
   // The first object is the subject, and the rest serve it. Only these two kinds must come before their subject.
   const subject = objects.find(({ kind }) => !['Namespace', 'CustomResourceDefinition'].includes(kind ?? ''))
   const reference = referenceTo(subject ?? objects.at(-1)!)
@@ -105,44 +134,80 @@ function showApplied(objects: readonly ApiObject[]): void {
   navigation.selectObject(reference)
 }
 
-useEventListener('focus', refresh)
-// The learner's command or a step's setup may have changed the file. Both are followed by a new state of the page.
-if (isLessonFile) watch(() => lesson.state?.page, refresh)
-onMounted(async () => {
+/** Reads the file, and then takes the focus and goes to the line that was asked for. */
+async function arrive(): Promise<void> {
+  const wanted = opened.wanted?.key === key ? opened.wanted : undefined
+  if (wanted) opened.wanted = undefined
+  line.value = undefined
   await read()
   await nextTick()
-  // A step opens its file unasked, perhaps while the learner types a command.
-  if (isLessonFile && document.activeElement?.closest('.xterm')) return
+  line.value = wanted?.line
+  // A lesson's step opens its file unasked, perhaps while the learner types a command.
+  if (!wanted && lesson.state?.files?.includes(file?.path ?? '') && document.activeElement?.closest('.xterm')) return
   // The Editor's code and the file both take time to load.
   if (!navigation.hasMovedOn()) editor.value?.edit()
-})
+}
+onMounted(arrive)
+watch(
+  () => opened.wanted,
+  (wanted) => wanted?.key === key && arrive(),
+)
 </script>
 
 <template>
-  <DocumentFrame :title="shortName(source)" :sentence="sentence" @focusin="refresh">
+  <DocumentFrame
+    :title="
+      file?.isTemporary ? fileName(file) : onNode ? shortName({ ...source, name: file!.path }) : shortName(source)
+    "
+    :sentence="sentence"
+    @focusin="read"
+    @keydown.ctrl.enter.exact="endWait(false)"
+    @keydown.meta.enter.exact="endWait(false)"
+  >
     <template #start><slot /></template>
     <template v-if="saved !== undefined && !lab.remote" #tools>
-      <form v-if="newPath !== undefined" @submit.prevent="write(newPath.trim())" @keydown.esc.stop="cancel">
+      <form v-if="newPath !== undefined" @submit.prevent="saveAs(newPath.trim())" @keydown.esc.stop="cancel">
         <input v-model="newPath" v-focus class="field" aria-label="File name" required spellcheck="false" />
         <button class="button primary">Save</button>
         <button class="button" type="button" @click="cancel">Cancel</button>
       </form>
-      <template v-else>
-        <button v-if="isFile" class="button" :disabled="!draft" @click="save">Save</button>
-        <button v-if="!onNode" class="button" @click="newPath = isFile ? source.name : 'manifest.yaml'">
-          Save as…
+      <template v-else-if="!wait">
+        <button v-if="file" class="button" :class="{ primary: isUnsaved }" :disabled="!isUnsaved" @click="save">
+          Save <kbd aria-hidden="true">{{ keyText('mod+s') }}</kbd>
+        </button>
+        <button v-if="!onNode" class="button" @click="newPath = file ? source.name : 'manifest.yaml'">Save as…</button>
+        <button v-if="file" class="button" @click="terminals.focus()">
+          To the prompt <kbd aria-hidden="true">{{ commandKeyText('terminal.leave') }}</kbd>
         </button>
       </template>
     </template>
+    <div v-if="wait" class="waiting">
+      <p role="status">
+        The terminal waits for this file.
+        <template v-if="wait.liveObject">When you return, kubectl applies your change.</template>
+      </p>
+      <button class="button" @click="endWait(true)">Cancel</button>
+      <button class="button primary" @click="endWait(false)">
+        Save and return <kbd aria-hidden="true">{{ keyText('mod+Enter') }}</kbd>
+      </button>
+    </div>
     <p v-if="saveError" class="failure selectable" role="alert">{{ saveError }}</p>
+    <p v-else-if="readError && saved !== undefined" class="failure selectable" role="alert">
+      The file cannot be read now. {{ readError }}
+    </p>
+    <FileConflict v-if="conflict" v-bind="conflict" @keep-mine="settle('mine')" @take-theirs="settle('theirs')" />
     <DraftEditor
       v-if="saved !== undefined"
       ref="editor"
       :source="source"
       :saved="saved"
       :command="command"
-      :plain="!!fixedFile || (source.type.endsWith('file') && !/\.(ya?ml|json)$/i.test(source.name))"
-      :save-only="source.type.endsWith('file') && !isManifestFile(source.name, saved)"
+      :plain="kind === 'text'"
+      :save-only="kind !== 'manifest' || wait !== undefined"
+      :is-manifest="kind.endsWith('manifest')"
+      :live-object="wait?.liveObject"
+      :line="line"
+      :refusals="refusals"
       @save="save"
       @applied="showApplied"
       @discarded="discarded"
@@ -156,6 +221,26 @@ onMounted(async () => {
 form {
   display: flex;
   gap: 6px;
+}
+.waiting {
+  display: flex;
+  flex: none;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 6px;
+  padding: 6px var(--space-4);
+  border-bottom: 1px solid var(--hairline);
+  background: var(--depth-chosen);
+}
+.waiting p {
+  flex: 1 1 200px;
+}
+.button kbd {
+  padding: 0;
+  border: 0;
+  background: none;
+  color: inherit;
+  font-weight: 400;
 }
 .failure {
   padding: 4px var(--space-4);

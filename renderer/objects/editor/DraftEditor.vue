@@ -43,6 +43,9 @@ const props = defineProps<{
   plain?: boolean
   /** The file is not for `kubectl apply`, although it may be YAML. */
   saveOnly?: boolean
+  /** It is checked as a manifest although it is `saveOnly`: as an edit of `liveObject`, if that is given. */
+  isManifest?: boolean
+  liveObject?: string | undefined
   field?: string | undefined
   line?: number | undefined
   refusals?: readonly ManifestMistake[] | undefined
@@ -192,8 +195,8 @@ defineExpose({ edit, review: openReview })
       :field="field"
       :line="line"
       :namespace="namespace"
-      :base="base"
-      :syntax-only="saveOnly"
+      :base="liveObject ?? base"
+      :syntax-only="saveOnly && !isManifest"
       :refusals="allRefusals"
       @save="emit('save')"
       @review="openReview"

@@ -4,29 +4,36 @@ import { computed, ref, shallowRef, watch } from 'vue'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
+import { useShells } from '../../shared/stores/shells.ts'
 import { isOffered } from '../../shared/bridge/availability.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import BreakableText from '../../shared/design/BreakableText.vue'
+import { useCodeCommand } from './code-command.ts'
 import DocumentPane from './DocumentPane.vue'
 import { draftKey, drafts, reloadDrafts, shortName, type DraftSource } from './drafts.ts'
+import { fileOf, sourceOf } from './file-source.ts'
 import { openManifest } from './new-manifest.ts'
+import { useOpenedFiles } from './opened-files.ts'
 
 const lab = useLab()
 const lesson = useLesson()
 const navigation = useNavigation()
+const [code, opened, shells] = [useCodeCommand(), useOpenedFiles(), useShells()]
 const files = shallowRef<readonly string[]>([])
 const error = ref('')
 
 const fileSource = (name: string): DraftSource => ({ type: 'file', lab: lab.state?.name ?? '', name })
-const nodeFileSource = (name: string): DraftSource => ({ ...fileSource(name), type: 'node-file' })
-const lessonFiles = computed(() => lesson.state?.files ?? [])
-const isLessonFile = ({ type, name }: DraftSource): boolean => type === 'node-file' && lessonFiles.value.includes(name)
+const nodeFileSource = (name: string): DraftSource => sourceOf(fileOf({ ...fileSource(name), type: 'node-file' })!)
 const source = computed<DraftSource | undefined>((previous) => {
   const [type, name] = navigation.place.path
   if (!lab.state || !name) return undefined
   if (type === 'file') return fileSource(name)
-  if (type === 'node-file') return lessonFiles.value.includes(name) ? nodeFileSource(name) : undefined
+  if (type === 'node-file') {
+    const found = nodeFileSource(name)
+    const isOver = fileOf(found)!.isTemporary && code.waitsFor(found).length === 0
+    return isOver ? undefined : found
+  }
   // Undoing every change removes the draft, and must not close its editor.
   return previous && draftKey(previous) === name ? previous : drafts.get(name)
 })
@@ -34,17 +41,24 @@ const openKey = computed(() => source.value && draftKey(source.value))
 /** In a narrow view, the list folds away while a document is open. */
 const isListUnfolded = ref(false)
 watch(openKey, () => (isListUnfolded.value = false))
-const groups = computed(() =>
-  [
-    { title: 'Lesson files', sources: lessonFiles.value.map(nodeFileSource) },
-    { title: 'Drafts', sources: [...drafts.values()].filter((draft) => !isLessonFile(draft)) },
+const groups = computed(() => {
+  const waiting = code.waits.map(({ file }) => sourceOf(file))
+  const lessonFiles = (lesson.state?.files ?? []).map(nodeFileSource)
+  const except = (sources: Iterable<DraftSource>, ...listed: DraftSource[]): DraftSource[] =>
+    [...sources].filter((each) => !listed.some((other) => draftKey(other) === draftKey(each)))
+  return [
+    { title: 'A terminal waits for', sources: waiting },
+    { title: 'Lesson files', sources: lessonFiles },
+    { title: 'Drafts', sources: except(drafts.values(), ...waiting, ...lessonFiles, ...opened.sources) },
+    { title: 'Files on nodes', sources: except(opened.sources, ...waiting, ...lessonFiles) },
     { title: 'Workspace files', sources: files.value.map(fileSource) },
-  ].filter(({ sources }) => sources.length > 0),
-)
+  ].filter(({ sources }) => sources.length > 0)
+})
 
 function open(next: DraftSource): void {
-  if (next.type === 'file' && next.lab === lab.state?.name) navigation.go('editor', 'file', next.name)
-  else if (isLessonFile(next)) navigation.go('editor', 'node-file', next.name)
+  const file = fileOf(next)
+  // A stored draft may have a second name for a file that has a draft already.
+  if (file && draftKey(sourceOf(file)) === draftKey(next)) navigation.go('editor', next.type, next.name)
   else navigation.go('editor', 'draft', draftKey(next))
 }
 
@@ -58,7 +72,9 @@ async function list(): Promise<void> {
   }
 }
 reloadDrafts()
-watch([openKey, () => lab.connected, () => lab.state?.phase], list, { immediate: true })
+watch([openKey, () => drafts.size, () => shells.endedLines, () => lab.connected, () => lab.state?.phase], list, {
+  immediate: true,
+})
 </script>
 
 <template>
@@ -79,6 +95,7 @@ watch([openKey, () => lab.connected, () => lab.state?.phase], list, { immediate:
         >
           <BreakableText :text="shortName(each)" />
           <span v-if="each.lab && each.lab !== lab.state?.name" class="third">in lab {{ each.lab }}</span>
+          <span v-else-if="group.title !== 'Drafts' && drafts.has(draftKey(each))" class="third"> unsaved</span>
         </button>
       </section>
       <p v-if="error" class="third">The workspace cannot be listed: {{ error }}</p>
@@ -92,8 +109,8 @@ watch([openKey, () => lab.connected, () => lab.state?.phase], list, { immediate:
       >Applying it changes the real cluster.</EmptyState
     >
     <EmptyState v-else title="Open a file or start a manifest">
-      These are the files in the terminal's <code class="fact">~/workspace</code>. To start from an example, select New
-      manifest.
+      These are the files in the terminal's <code class="fact">~/workspace</code>. To open any file of a node, type
+      <code class="fact">code FILE</code> there. To start from an example, select New manifest.
     </EmptyState>
   </div>
 </template>

@@ -23,7 +23,7 @@ test.each([
   withLab()
   const { call, listen } = bridge()
   vi.spyOn(bridge(), 'call').mockImplementation(async (name, argument) =>
-    ['lesson.readFile', 'workspace.read'].includes(name) ? 'kind: Pod\n' : call(name, argument),
+    ['nodeFile.read', 'workspace.read'].includes(name) ? 'kind: Pod\n' : call(name, argument),
   )
   vi.spyOn(bridge(), 'listen').mockImplementation((name, argument, emit, end) => {
     if (name !== 'lesson.state') return listen(name, argument, emit, end)
@@ -77,7 +77,7 @@ async function showLessonFile(name: string, read: () => string) {
   const { call, listen } = bridge()
   let emitState
   vi.spyOn(bridge(), 'call').mockImplementation(async (method, argument) =>
-    method === 'lesson.readFile' ? read() : call(method, argument),
+    method === 'nodeFile.read' ? read() : call(method, argument),
   )
   vi.spyOn(bridge(), 'listen').mockImplementation((method, argument, emit, end) => {
     if (method !== 'lesson.state') return listen(method, argument, emit, end)

@@ -7,7 +7,6 @@ import {
   type DraftEvent,
   type DraftSource,
 } from '../../../preload/contract/drafts.ts'
-import type { NodeFile } from '../../../preload/contract/finding.ts'
 import type { ObjectReference } from '../../../main/explain/objects/object.ts'
 import { oldDrafts } from './old-drafts.ts'
 
@@ -30,16 +29,6 @@ export const shortName = ({ name }: DraftSource): string => name.replace(/^(.{40
 
 export function objectSource(lab: string, { group, kind, namespace, name }: ObjectReference): DraftSource {
   return { type: 'object', lab, name: `${kind}${group && `.${group}`} ${namespace && `${namespace}/`}${name}` }
-}
-
-export function nodeFileSource(lab: string, { machine, path }: NodeFile): DraftSource {
-  return { type: 'node-file', lab, name: `${machine}:${path}` }
-}
-
-/** The reverse of `nodeFileSource`. */
-export function nodeFileOf({ type, name }: DraftSource): NodeFile | undefined {
-  const [, machine, path = ''] = /^([^/:]+):(\/.*)$/s.exec(name) ?? []
-  return type === 'node-file' && machine ? { machine, path } : undefined
 }
 
 export function setDraft({ type, lab, name }: DraftSource, edit?: Pick<Draft, 'base' | 'text'>): void {

@@ -7,15 +7,6 @@ export type Manifest = ApiObject & JsonObject
 export const charactersMax = 3 * 1_048_576
 export const objectsMax = 200
 
-const toolFiles = /^(Chart|values|kustomization|package|package-lock)\.\w+$/i
-
-/** Tells a file for `kubectl apply` from one that is only saved: a node's configuration, a tool's file or a template. */
-export function isManifestFile(path: string, text: string): boolean {
-  if (!/\.(ya?ml|json)$/i.test(path) || /^\/(etc|var)\//.test(path)) return false
-  const isHelmTemplate = /(^|\/)templates\//.test(path) && text.includes('{{')
-  return !isHelmTemplate && !toolFiles.test(path.slice(path.lastIndexOf('/') + 1))
-}
-
 /** Sets the namespace of an object that names none. */
 export function inNamespace<T extends ApiObject>(object: T, namespace: string | undefined): T {
   return object.metadata.namespace || !namespace ? object : { ...object, metadata: { ...object.metadata, namespace } }

@@ -1,5 +1,5 @@
 import { defineStore } from 'pinia'
-import { shallowReactive, shallowRef } from 'vue'
+import { ref, shallowReactive, shallowRef } from 'vue'
 import type { ShellKubeconfig } from '../../../preload/contract/shell-kubeconfig.ts'
 import type { EditedLine, Moment } from '../../../preload/contract/terminal-marks.ts'
 
@@ -16,6 +16,8 @@ export const useShells = defineStore('shells', () => {
   const prompts = shallowReactive(new Map<string, Prompt>())
   /** A new object for each line that runs, with its session. */
   const lastRun = shallowRef<{ readonly id: string; readonly text: string }>()
+  /** Counts the lines that have ended, in all sessions. */
+  const endedLines = ref(0)
   /** The sessions in which a line runs. */
   const running = shallowReactive(new Set<string>())
   /** By session, as of its last prompt. */
@@ -29,6 +31,7 @@ export const useShells = defineStore('shells', () => {
       if (moment.kubeconfig) kubeconfigs.set(sessionId, moment.kubeconfig)
       else kubeconfigs.delete(sessionId)
     } else if (moment.type === 'line' && prompt) prompts.set(sessionId, { ...prompt, line: moment })
+    else if (moment.type === 'end' && !isReplay) endedLines.value++
     else if (moment.type === 'lost') forget(sessionId)
     else if (moment.type === 'run') {
       prompts.delete(sessionId)
@@ -55,5 +58,5 @@ export const useShells = defineStore('shells', () => {
     return newest
   }
 
-  return { prompts, running, lastRun, take, forget, emptyPromptMachine, kubeconfigOf }
+  return { prompts, running, lastRun, endedLines, take, forget, emptyPromptMachine, kubeconfigOf }
 })

@@ -2,16 +2,20 @@
 import { X } from '@lucide/vue'
 import CauseText from '../../shared/design/CauseText.vue'
 
-/** One of Orrery's own lines under the terminal: a mark, a sentence and an action. */
-defineProps<{ text: string }>()
-defineEmits<{ dismiss: [] }>()
+/** One of Orrery's own lines under the terminal: a mark, a sentence and an action. `link` begins the sentence. */
+defineProps<{ text: string; link?: string }>()
+defineEmits<{ dismiss: []; follow: [] }>()
 </script>
 
 <template>
   <div class="hint">
     <span class="mark" aria-hidden="true"><slot name="mark" /></span>
     <div class="body">
-      <CauseText v-if="text" class="selectable" :text="text" />
+      <span v-if="text">
+        <button v-if="link" class="link" title="Open in the editor" @click="$emit('follow')">
+          <CauseText :text="link" /></button
+        ><CauseText class="selectable" :text="text" />
+      </span>
       <slot />
     </div>
     <button class="icon-button" aria-label="Dismiss the hint" title="Dismiss" @click="$emit('dismiss')">
@@ -45,6 +49,10 @@ defineEmits<{ dismiss: [] }>()
   gap: 0 var(--space-3);
   min-width: 0;
   padding: 3px 0;
+}
+.link {
+  color: var(--accent);
+  text-decoration: underline;
 }
 .icon-button {
   flex: none;

@@ -5,9 +5,11 @@ import { call } from '../../shared/bridge/bridge.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
 import { commandKeyText } from '../../shared/design/keys.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
-import { useHints } from '../../shared/stores/hints.ts'
+import { splitAtPlace, useHints } from '../../shared/stores/hints.ts'
 import { troubleOfHint, useNotice } from '../../shared/stores/notices.ts'
+import { useOpenedFiles } from '../../objects/editor/opened-files.ts'
 import HintLine from './HintLine.vue'
+import UnsavedLine from './UnsavedLine.vue'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 
 /** The status region is always there, so that a screen reader hears it change. */
@@ -22,6 +24,12 @@ const ConsequenceLine = defineAsyncComponent(() => import('./ConsequenceLine.vue
 const openKindConfig = (text: string): void =>
   void call('files.openText', { text, name: 'kind create cluster' }).catch(reportFailure('Nothing was opened'))
 
+const parts = computed(() => hints.current && splitAtPlace(hints.current))
+function openPlace(): void {
+  const place = hints.current?.place
+  if (place?.file) useOpenedFiles().open(place.file, place.line)
+}
+
 const lastChange = computed(() => commands.all.find(({ changed }) => changed))
 /** The last change from before this window opened, which is no news. */
 const earlierId = ref(lastChange.value?.id)
@@ -33,11 +41,14 @@ watch(
 
 <template>
   <div role="status" aria-label="Hint">
+    <UnsavedLine />
     <!-- Only this line can type a correction, so that stays when another place explains the mistake. -->
     <HintLine
       v-if="hints.current && (!isRepeat || hints.current.correction)"
       :key="hints.current.id"
-      :text="isRepeat ? '' : hints.current.text"
+      :text="isRepeat ? '' : parts!.rest"
+      :link="parts!.place"
+      @follow="openPlace"
       @dismiss="hints.dismiss()"
     >
       <template #mark><Lightbulb :size="14" /></template>

@@ -5,6 +5,7 @@ import '@xterm/xterm/css/xterm.css'
 import { nextTick, onBeforeUnmount, onMounted, ref, useTemplateRef, watch } from 'vue'
 import { onResize } from '../../shared/design/on-resize.ts'
 import type { TerminalSession } from '../../../preload/contract/terminal.ts'
+import { useCodeCommand } from '../../objects/editor/code-command.ts'
 import { onlyWhen, provideCommands } from '../../shared/stores/app-commands.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
@@ -52,6 +53,8 @@ const writer = new MarkedWriter(terminal)
 const spans = new SpanIndex(terminal, writer)
 const shells = useShells()
 writer.onMoment((moment, isReplay) => shells.take(props.session.id, moment, isReplay))
+const code = useCodeCommand()
+writer.onMoment((moment, isReplay) => isReplay || code.take(props.session.id, moment))
 const blocks = new Blocks(terminal)
 writer.onMoment((moment) => blocks.take(moment))
 useConnection(terminal, writer, blocks, props.session)

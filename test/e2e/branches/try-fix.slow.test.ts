@@ -92,23 +92,27 @@ test('a fault that was about to show is not blamed on the fix, and a paused lab 
   await output(lab, `${broken}; kubectl run late --image=busybox -- sh -c '[ -e /x ] || sleep 45; exit 1'`)
   const { now } = await lab.bridge!.call('time.pause', null)
   const [{ id }] = await problemsOf(lab)
-  const { tryFix, calls } = fixesOf(lab)
-  expect(await calls['fix.readFile']({ machine: 'controlplane', path: '/etc/hostname' })).toBe('controlplane\n')
+  const { tryFix } = fixesOf(lab)
+  expect(await lab.bridge!.call('nodeFile.read', { machine: 'controlplane', path: '/etc/hostname' })).toBe(
+    'controlplane\n',
+  )
   expect(await tryFix(id, repair)).toMatchObject({ state: 'ended', newProblems: [] })
   expect((await lab.bridge!.call('time.range', null)).now).toBeCloseTo(now, -1)
 })
 
 test('the undo of a deleted manifest brings the API server back, as a command and as an edit', async () => {
   const lab = await smallLab()
-  const { tryFix, calls } = fixesOf(lab)
+  const { tryFix } = fixesOf(lab)
   const file = { machine: 'controlplane', path: '/etc/kubernetes/manifests/kube-apiserver.yaml' }
-  const text = await calls['fix.readFile'](file)
+  const text = await lab.bridge!.call('nodeFile.read', file)
   await output(lab, `sleep 60; rm ${file.path}; sleep 60`)
   const [{ id, fix }] = await problemsOf(lab)
   expect(await tryFix(id, ...fix.commands)).toMatchObject({ state: 'ended', newProblems: [] })
-  await expect(calls['fix.writeFile']({ ...file, text, base: 'stale' })).rejects.toThrow('changed on the node')
-  await expect(calls['fix.readFile']({ ...file, machine: 'nope' })).rejects.toMatchObject({ code: 'invalid' })
-  await calls['fix.writeFile']({ ...file, text, base: '' })
+  await expect(lab.bridge!.call('nodeFile.write', { ...file, text, base: 'stale' })).rejects.toThrow('was deleted')
+  await expect(lab.bridge!.call('nodeFile.read', { ...file, machine: 'nope' })).rejects.toMatchObject({
+    code: 'invalid',
+  })
+  await lab.bridge!.call('nodeFile.write', { ...file, text, base: '' })
   await output(lab, 'sleep 90; kubectl get nodes')
 })
 

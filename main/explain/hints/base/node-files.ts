@@ -35,6 +35,10 @@ export class NodeFiles {
     return bytes
   }
 
+  realPath(path: string): string | undefined {
+    return this.#look(path, (at) => this.#files.realPath(at))
+  }
+
   list(path: string): string[] {
     return this.#look(path, (at) => this.#files.list(at)) ?? []
   }

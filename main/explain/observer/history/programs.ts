@@ -11,7 +11,7 @@ const traceable = new Set(
   ping dig host nslookup wget curl nc kubectl helm kustomize iptables-save
   pidof pstree lsof lscpu lsns getent groups nproc printenv pwd tty traceroute tcpdump telnet view colordiff comm fold hexdump
   join nl od paste rev sha1sum sha512sum shuf tac uuidgen xxd envsubst
-  kubens kubectx orrery-help`.split(/\s+/),
+  kubens kubectx code orrery-help`.split(/\s+/),
 )
 const readingWord =
   /^(status|show|cat|is-\w+|list[\w-]*|ls|ps|pods|images|logs|inspect\w*|info|stats|get|version|health|plan|--help|--version)$/

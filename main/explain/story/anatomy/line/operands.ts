@@ -20,6 +20,7 @@ const operands = byName<readonly string[]>({
   export: ['A variable, with its value after ='],
   alias: ['A short name, with its command after ='],
   systemctl: ['What to do, such as status or restart', 'The name of a service'],
+  code: ['A file to open in the window’s editor'],
   kubens: ['The namespace to switch to, or - for the previous one'],
   kubectx: ['A context’s name, - for the previous context, or NEW=OLD to rename one'],
 })

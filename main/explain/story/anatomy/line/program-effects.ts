@@ -70,7 +70,7 @@ const rules = byName<readonly Rule[]>({
   'touch, tee': [[always, 'Writes {}']],
   'cp, mv, ln, install, scp': [[always, 'Creates or replaces files']],
   'chmod, chown': [[always, 'Changes who may use files']],
-  'vi, vim, nano': [[always, 'Opens an editor, which writes what you save']],
+  'vi, vim, nano, code': [[always, 'Opens an editor, which writes what you save']],
   'kill, killall, pkill': [[/^(?!-l)/, 'Sends a signal to processes, which usually ends them']],
   'reboot, poweroff, shutdown': [[/^(?!-c)/, 'Stops this node']],
   swapoff: [[always, 'Turns swap off on this node']],
