@@ -118,7 +118,7 @@ export function wrongPatch(run: KubectlRun, resource: DiscoveredResource): Synta
     )
   const problem = document.problems.find(({ key }) => !key.startsWith('$'))
   const advice = problem
-    ? syntax(`In the patch, ${(misspelling(problem) ?? schemaProblem(document, problem)).text}`)
+    ? syntax(`In the patch, ${(misspelling(document, problem) ?? schemaProblem(document, problem)).text}`)
     : besideContainer(document)
   return advice && withoutRepairs(advice)
 }

@@ -99,7 +99,7 @@ function invalid(run: KubectlRun, resource: DiscoveredResource, { error, info }:
       ),
     )
   const near = manifest.problems[0]?.line ?? entryNear(manifest, field)?.line ?? 0
-  const layout = isImmutable || typo ? undefined : layoutMistake(run.cluster, manifest, near)
+  const layout = isImmutable || typo ? undefined : layoutMistake(manifest, near)
   return withoutRepairs(
     layout ? atLine(manifest, layout) : atField(manifest, field, text, isImmutable || !write ? 'cluster' : 'syntax'),
   )

@@ -1,22 +1,112 @@
-import type { ManifestCalls, ManifestMistake } from '../../../../preload/contract/manifest-check.ts'
+/** Finds the mistakes in an editor's text. */
+import { capitalized } from '../../../../preload/contract/letter-case.ts'
+import type { ManifestCalls, ManifestMistake, TextEdit } from '../../../../preload/contract/manifest-check.ts'
 import { withFullStop } from '../base/advice.ts'
 import type { ClusterState } from '../base/cluster-state.ts'
-import { documentsOf, unreadable } from './manifests.ts'
+import { objectsIn, type Document } from './document.ts'
+import { documentsOf, manifestBytesMax, yamlSeparator } from './manifests.ts'
+import type { Mistake } from './mistake.ts'
+import { limitedSearch, mistakesIn, syntaxMistake, type Examination } from './mistakes.ts'
+import { RepairedDocument } from './repairs.ts'
 
-/** Finds the mistakes in an editor's text. */
-export function checkManifest(
-  cluster: ClusterState,
-  { text, syntaxOnly }: ManifestCalls['manifest.check']['argument'],
-): ManifestMistake[] {
-  const lines = text.split('\n')
-  return documentsOf(cluster, '-', text).flatMap((document): ManifestMistake[] => {
-    const isSyntax = document.errorLine !== undefined
-    const advice = isSyntax || !syntaxOnly ? unreadable(cluster, document) : undefined
-    if (!advice) return []
-    const line = document.offset + advice.line
-    const from = lines.slice(0, line).reduce((sum, each) => sum + each.length + 1, 0)
-    const range = { from, to: from + (lines[line]?.length ?? 0) }
-    const type = isSyntax ? 'syntax' : 'invalid'
-    return [{ ...range, type, severity: 'error', topic: 'syntax', text: withFullStop(advice.text) }]
-  })
+type Question = ManifestCalls['manifest.check']['argument']
+
+export const mistakesMax = 50
+/** Each round of repairs parses the document again. */
+const roundsMax = 20
+
+const worded = ({ from, to, type, level, text, fix }: Mistake): ManifestMistake => ({
+  ...{ from, to, type, severity: level ? 'warning' : 'error', topic: 'syntax' },
+  text: withFullStop(capitalized(text)),
+  ...(fix && { fix }),
+})
+
+const inOriginal = (copy: RepairedDocument, mistake: ManifestMistake): ManifestMistake => ({
+  ...mistake,
+  ...copy.rangeBefore(mistake),
+  fix: copy.fixBefore(mistake.fix),
+})
+
+/** Lists a document's mistakes, and returns whether it has found all. */
+type Rules = (document: Document, isNew: NonNullable<Examination['isNew']>) => Generator<Mistake, boolean>
+
+/**
+ * Repairs each error in the copy and looks again. So one cause gives one mistake, and a mistake hides no other. A warning
+ * is never repaired, because what follows from a repair is only certain in a text that is refused anyway.
+ */
+function* mistakesBehind(copy: RepairedDocument, rules: Rules): Generator<ManifestMistake, boolean> {
+  const seen = new Set<string>()
+  const isNew = (what: string, from: number): boolean => {
+    const id = `${what} ${copy.rangeBefore({ from, to: from }).from}`
+    return !seen.has(id) && Boolean(seen.add(id))
+  }
+  for (let round = 0; round < roundsMax; round++) {
+    const repairs: (readonly TextEdit[])[] = []
+    const found = rules(copy.current, isNew)
+    let next = found.next()
+    for (; !next.done; next = found.next()) {
+      const { text, from, level, fix, guess } = next.value
+      if (!isNew(text, from)) continue
+      yield inOriginal(copy, worded(next.value))
+      const edits = fix?.edits ?? guess
+      if (edits && !level) repairs.push(edits)
+    }
+    if (repairs.length === 0) return next.value
+    copy.repair(repairs.flat())
+  }
+  return false
+}
+
+function* yamlMistakes(cluster: ClusterState, text: string): Generator<ManifestMistake> {
+  const search = limitedSearch()
+  for (const document of documentsOf(cluster, '-', text, yamlSeparator))
+    yield* mistakesBehind(new RepairedDocument(document), function* (current) {
+      // A value without a JSON form is valid YAML, and so is a version that go-yaml does not know.
+      const { problem } = current.error ?? {}
+      const mistake = problem !== undefined && !problem.includes('incompatible') && syntaxMistake(current, search)
+      if (mistake) yield mistake
+      return !mistake
+    })
+}
+
+function* manifestMistakes(cluster: ClusterState, question: Question): Generator<ManifestMistake> {
+  const base = documentsOf(cluster, '-', question.base ?? '').flatMap(objectsIn)
+  const search = limitedSearch()
+  const others: Document[] = []
+  for (const document of documentsOf(cluster, '-', question.text)) {
+    const copy = new RepairedDocument(document)
+    const isRead = yield* mistakesBehind(copy, (current, isNew) => mistakesIn(current, { cluster, search, base, isNew }))
+    for (const object of objectsIn(copy.current)) {
+      // VALIDATION
+      others.push(object)
+    }
+  }
+}
+
+/** Keeps a range inside one line of the text, and gives an empty one the character beside it. */
+function placed(text: string, mistake: ManifestMistake): ManifestMistake {
+  const start = Math.min(mistake.from, text.length)
+  const lineEnd = (text + '\n').indexOf('\n', start)
+  const from = start === lineEnd && start > 0 && text[start - 1] !== '\n' ? start - 1 : start
+  // A document's last line has a line break, even if the text has none.
+  const edits = mistake.fix?.edits.map((edit) => ({ ...edit, to: Math.min(edit.to, text.length) }))
+  const fix = mistake.fix && edits && { ...mistake.fix, edits }
+  return { ...mistake, from, to: Math.min(Math.max(mistake.to, from + 1), lineEnd), fix }
+}
+
+export function checkManifest(cluster: ClusterState, question: Question): ManifestMistake[] {
+  const { text, base = '', syntaxOnly } = question
+  if (Math.max(text.length, base.length) > manifestBytesMax) {
+    const sentence = `This text is over ${manifestBytesMax / 1024} KiB, so it is not checked. Split it to have each part checked.`
+    const to = text.slice(0, 80).search(/\n|$/)
+    return [{ from: 0, to, type: 'syntax', severity: 'warning', topic: 'syntax', text: sentence }]
+  }
+  const found = new Map<number, ManifestMistake>()
+  for (const each of syntaxOnly ? yamlMistakes(cluster, text) : manifestMistakes(cluster, question)) {
+    const mistake = placed(text, each)
+    const first = found.get(mistake.from)
+    if (!first || (first.severity === 'warning' && mistake.severity === 'error')) found.set(mistake.from, mistake)
+    if (found.size === mistakesMax) break
+  }
+  return [...found.values()].sort((a, b) => a.from - b.from)
 }

@@ -53,6 +53,8 @@ export type Kinds = Pick<ClusterState, 'resources'>
 export const valueOf = (node: YamlNode): unknown => yamlValue(node, { refuseRepeatedKeys: false, goYaml: 2 })
 export const isCollection = (node: YamlNode): boolean => /^(?:mapping|sequence)$/.test(targetOf(node).kind)
 
+export const isJson = ({ text }: Document): boolean => /^\s*\{\s*"/.test(text)
+
 /** Lists what kubectl would send: the document itself, or its items. */
 export const objectsIn = (document: Document): readonly Document[] => document.items?.flatMap(objectsIn) ?? [document]
 
@@ -191,7 +193,9 @@ export function examine(kinds: Kinds, lines: readonly string[], start = 0): Docu
   let tree: YamlNode | undefined
   try {
     tree = parseYamlTree(json ? asYaml(source.text) : source.text)
-    return objectAt(source, tree, json ?? valueOf(tree))
+    const value = json ?? valueOf(tree)
+    // kubectl skips a document that is null.
+    return { ...objectAt(source, tree, value), ...(value === null && { items: [] }) }
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error
     // Some valid JSON is still not valid YAML, and that is not a mistake.

@@ -1,33 +1,43 @@
-/** Finds a mistake in indentation or punctuation, by trying small edits until the document fits its schema. */
-import { DecodeError } from '../../../api/machinery/codec/json.ts'
+/**
+ * Finds a mistake in indentation or punctuation, by trying small edits until the document fits its schema. Hundreds are
+ * tried on an excerpt, and only the best few on the whole document.
+ */
+import { nearestNames } from '../../../api/machinery/nearest-name.ts'
 import { code } from '../base/advice.ts'
-import type { ClusterState } from '../base/cluster-state.ts'
-import { validationErrors } from '../base/validation.ts'
-import { examine, type Document } from './document.ts'
+import {
+  isCollection,
+  isJson,
+  objectsIn,
+  type Document,
+  type DocumentEntry,
+  type SchemaViolation,
+} from './document.ts'
+import { excerptAround, isItem, keyColumn } from './excerpt.ts'
+import type { Mistake } from './mistake.ts'
+import { indentOf, isContent, isKeyLine, outlineOf } from './outline.ts'
+import { lineRange } from './ranges.ts'
+import { costOf, costs, editsTo, problemsIn, schemaCost, withLines } from './trial.ts'
 
 interface Edit {
   readonly line: number
-  readonly replacement: readonly string[]
+  /** It changes this many lines, each by itself. */
+  readonly count: number
+  change(line: string): string
   readonly text: string
-  readonly isShift?: boolean
+  readonly title: string
   readonly isPunctuation?: boolean
 }
 
-export interface LineAdvice {
-  /** Counts from 0. */
-  readonly line: number
-  readonly text: string
-}
+export type LayoutSearch = typeof layoutMistake
 
-/** A parser notices a wrong indentation up to a few lines later. */
-const linesBefore = 6
-const linesMax = 400
 const shifts = [-1, 1, -2, 2, -3, 3, -4, 4, -6, 6, -8, 8]
+const excerptLinesMax = 120
+const lineLengthMax = 400
+const wholeTrialsMax = 16
 
-const indentOf = (line: string): number => line.search(/\S|$/)
-const isContent = (line: string): boolean => /^\s*[^\s#]/.test(line)
 const spaces = (count: number): string => (count === 1 ? '1 space' : `${count} spaces`)
 const labelOf = (line: string): string => code(/^(?:- )?[^\s:]*/.exec(line.trim())?.[0].replace('{', '') ?? '')
+const entriesIn = (document: Document): DocumentEntry[] => objectsIn(document).flatMap(({ entries }) => entries)
 
 /** Counts the lines from `at` on, up to the first that ends the block. */
 function blockLength(lines: readonly string[], at: number, ends: (line: string) => boolean): number {
@@ -36,107 +46,133 @@ function blockLength(lines: readonly string[], at: number, ends: (line: string) 
   return rest.slice(0, end < 0 ? undefined : end).findLastIndex(isContent) + 2
 }
 
-function* shiftsAt(lines: readonly string[], line: number): Generator<Edit> {
+/** Moves a line to each of the `columns` nearby: alone, with its children, and with its later siblings. */
+function* shiftsAt(lines: readonly string[], line: number, columns: ReadonlySet<number>): Generator<Edit> {
   const own = lines[line] ?? ''
   const indent = indentOf(own)
-  const isItem = (text: string): boolean => text.trim().startsWith('-')
   const withChildren = blockLength(
     lines,
     line,
     (next) => indentOf(next) < indent + (isItem(next) && !isItem(own) ? 0 : 1),
   )
   const withSiblings = blockLength(lines, line, (next) => indentOf(next) < indent)
+  // A parser stops where the indentation of the first line ends, and ignores the rest.
+  const isFirst = line === lines.findIndex(isContent)
   for (const count of new Set([1, withChildren, withSiblings]))
     for (const shift of new Set([...shifts, -indent, indentOf(lines[line - 1] ?? '') - indent])) {
-      // A parser stops where the indentation of the first line ends, and ignores the rest.
-      if (shift === 0 || indent + shift < 0 || (shift > 0 && line === lines.findIndex(isContent))) continue
-      const moved = (text: string): string => ' '.repeat(Math.max(0, indentOf(text) + shift)) + text.trimStart()
+      if (shift === 0 || !columns.has(indent + shift) || (shift > 0 && isFirst)) continue
+      const change = (text: string): string =>
+        text && ' '.repeat(Math.max(0, indentOf(text) + shift)) + text.slice(indentOf(text))
       const problem = `${labelOf(own)} is ${indent === 0 ? 'not indented' : `indented by ${spaces(indent)}`}`
       const below = count === 2 ? 'the line below it' : `the ${count - 1} lines below it`
-      const remedy = indent + shift === 0 ? 'Remove the indentation' : `Indent it by ${spaces(indent + shift)}`
-      const text = `${problem}. ${remedy}${count > 1 ? `, and move ${below} by the same amount` : ''}`
-      yield { line, replacement: lines.slice(line, line + count).map(moved), text, isShift: count === 1 }
+      const title = indent + shift === 0 ? 'Remove the indentation' : `Indent it by ${spaces(indent + shift)}`
+      const text = `${problem}. ${title}${count > 1 ? `, and move ${below} by the same amount` : ''}`
+      yield { line, count, change, text, title }
     }
 }
 
 function* punctuationAt(lines: readonly string[], line: number): Generator<Edit> {
   const own = lines[line] ?? ''
+  if (own.length > lineLengthMax) return
   const label = labelOf(own)
   const item = `${label} starts a list item. Put ${code('- ')} before it`
-  const edits: [RegExp, string, string][] = [
-    [/^( *) {2}(?=\w)/, '$1- ', item],
-    [/^( *)(?=\w)/, '$1- ', item],
-    [/^( *)- /, '$1  ', `${label} does not start a new list item. Replace its dash with a space`],
-    [/^( *)- /, '$1', `${label} is not a list item. Remove its dash`],
-    [/^( *)-(?=[\w"'])/, '$1- ', 'there is no space after the dash of this list item. Add one'],
-    [/^([ -]*[\w./-]+):(?=\S)/, '$1: ', `there is no space after the colon of ${label}. Add one`],
+  const unclosed = (quote: string): [string, string] => [
+    `a quote is not closed. Add the closing ${code(quote)}`,
+    `Add the closing ${code(quote)}`,
+  ]
+  const edits: [pattern: RegExp, replacement: string, text: string, title: string][] = [
+    [/^( *) {2}(?=[\w"'])/, '$1- ', item, 'Add a dash'],
+    [/^( *)(?=[\w"'])/, '$1- ', item, 'Add a dash'],
+    [/^( *)- /, '$1  ', `${label} does not start a new list item. Replace its dash with a space`, 'Remove the dash'],
+    [/^( *)- /, '$1', `${label} is not a list item. Remove its dash`, 'Remove the dash'],
+    [/^( *)-(?=[\w"'])/, '$1- ', 'there is no space after the dash of this list item. Add one', 'Add a space'],
+    [/^([ -]*[\w./-]+):(?=\S)/, '$1: ', `there is no space after the colon of ${label}. Add one`, 'Add a space'],
     [
       /^([ -]*\w[\w./-]*) *= *(?!.*: )/,
       '$1: ',
       'YAML does not use `=` after a key. Replace it with a colon and a space',
+      'Use a colon',
     ],
     [
-      /^([ -]*\w[\w./-]*)(?: *; *| +(?![ =])|$)(?!.*: )/,
+      /^([ -]*\w[\w./-]*)(?: *; *| +(?![ =])|$)(?![^"'{#]*: )/,
       '$1: ',
       `there is no colon after ${code(/\w[\w./-]*/.exec(own)?.[0] ?? '')}. Add one`,
+      'Add a colon',
     ],
     [
-      /^([ -]*[\w./-]+: +)([*@%`][^']*|[^'"\s][^']*: [^']*)$/,
-      "$1'$2'",
+      /^([ -]*[\w./-]+: +| *- +(?=[*@%`]))([*@%`][^']*?|[^'"\s[{][^']*?:(?: [^']*?)?)( +#.*)?$/,
+      "$1'$2'$3",
       `the value of ${label} has a character with a special meaning in YAML. Put the value in quotes`,
+      'Add quotes',
     ],
-    [/^([^"]*"[^"]*?)(\]?)$/, '$1"$2', 'a quote is not closed. Add the closing `"`'],
-    [/^([^']*'[^']*?)(\]?)$/, "$1'$2", "a quote is not closed. Add the closing `'`"],
-    [/^(.*\{[^}]*)$/, '$1}', 'a `{` is not closed. Add the missing `}`'],
-    [/^(.*\[[^\]]*)$/, '$1]', 'a `[` is not closed. Add the missing `]`'],
+    [/^([^"]*"[^"]*?)(\]?)$/, '$1"$2', ...unclosed('"')],
+    [/^([^']*'[^']*?)(\]?)$/, "$1'$2", ...unclosed("'")],
+    [/([[,] *"[^",]*)(, *"[^\s,\]])/, '$1"$2', ...unclosed('"')],
+    [/(\[(?: *"[^"]*",)* *"[^"]*")( +")/, '$1,$2', 'there is no comma between two items. Add one', 'Add a comma'],
   ]
-  for (const [pattern, replacement, text] of edits)
-    if (pattern.test(own)) yield { line, replacement: [own.replace(pattern, replacement)], text, isPunctuation: true }
-}
-
-function invalidCount({ resource, value }: Document): number {
-  try {
-    return resource ? validationErrors(resource, value).length : 0
-  } catch (error) {
-    if (error instanceof DecodeError) return 1
-    throw error
+  for (const [pattern, replacement, text, title] of edits) {
+    const change = (each: string): string => each.replace(pattern, replacement).trimEnd()
+    if (pattern.test(own)) yield { line, count: 1, change, text, title, isPunctuation: true }
   }
 }
 
-/** Scores a document, and lower is better. A key without a value costs a little, as wrong indentation often leaves one. */
-function costOf(document: Document): number {
-  const { errorLine, resource, problems, entries } = document
-  if (errorLine !== undefined) return Infinity
-  const empty = entries.filter(({ node }) => node.kind === 'plain' && node.text === '').length
-  if (!resource) return 1_000 + empty
-  return (problems.length > 0 ? 100 * problems.length : 2 * invalidCount(document)) + empty
+const reaches = ({ line, count }: Edit, at: number): boolean => at >= line && at < line + count
+
+/** Recognizes a typo or a wrong scalar, which no layout causes. */
+function isOwnMistake(problem: SchemaViolation): boolean {
+  if (problem.type === 'unknown-field') return nearestNames(problem.key, problem.within.fields.keys()).length > 0
+  return problem.type === 'wrong-type' && problem.wanted.is === 'scalar' && !isCollection(problem.node)
 }
 
-/** Finds the first line whose typographic quotes do harm. In a comment or a sentence, they are only text. */
-export function typographicQuotes(cluster: ClusterState, document: Document): LineAdvice | undefined {
-  const { lines } = document
-  const straight = lines.map((line) => line.replace(/[“”„]/g, '"').replace(/(?<!\p{L})[‘’]|[‘’](?!\p{L})/gu, "'"))
-  const changed = [...lines.keys()].filter((at) => straight[at] !== lines[at])
-  if (changed.length === 0 || lines.length > linesMax) return undefined
-  const cost = costOf(examine(cluster, straight))
-  if (cost >= costOf(document)) return undefined
-  const line = changed.find((at) => costOf(examine(cluster, straight.with(at, lines[at] ?? ''))) > cost)
-  return line === undefined
-    ? undefined
-    : { line, text: 'typographic quotes count as part of the text. Type straight quotes instead' }
+/** Finds the edits that leave no problem of their own in the excerpt, the best first. */
+function promisingEdits(document: Document, near: number): { edit: Edit; cost: number; problems: number }[] {
+  const { lines, errorLine } = document
+  const { kept, suspects } = excerptAround(lines, near)
+  if (kept.length > excerptLinesMax) return []
+  const { roles } = outlineOf(lines)
+  const clipped = (at: number): string => {
+    const line = lines[at]!
+    return line.length > lineLengthMax && at !== near ? `${/^[ -]*(?:[\w./-]+: )?/.exec(line)![0]}x` : line
+  }
+  const excerpt = kept.map(clipped)
+  if (excerpt.join('').length > excerptLinesMax * lineLengthMax) return []
+  const faulty = new Set(problemsIn(document).map(({ line }) => line))
+  const columns = new Set([0, ...excerpt.flatMap((line) => [indentOf(line), keyColumn(line), keyColumn(line) + 2])])
+  const found = []
+  for (const line of suspects)
+    for (const edit of [...punctuationAt(lines, line), ...(roles[line] === 'flow' ? [] : shiftsAt(lines, line, columns))]) {
+      const after = excerpt.map((text, at) => (reaches(edit, kept[at]!) ? edit.change(text) : text))
+      const result = withLines(document, after)
+      if (result.errorLine !== undefined) continue
+      const problems = problemsIn(result)
+      // An edit that leaves a problem behind is more likely a new mistake than a repair.
+      const isLeft = (problem: SchemaViolation): boolean => {
+        const at = kept[problem.line]!
+        if (errorLine !== undefined) return (edit.isPunctuation || reaches(edit, at)) && !isOwnMistake(problem)
+        return at === near || at === line || !faulty.has(at) || (reaches(edit, at) && !isOwnMistake(problem))
+      }
+      if (problems.some(isLeft)) continue
+      // Among equal results, prefer even indentation and then the smaller edit.
+      const unevenness = after.filter((each) => indentOf(each) % 2 === 1).length
+      const cost = schemaCost(result)
+      found.push({ edit, problems: Math.floor(cost / costs.problem), cost: cost + unevenness / 200 + edit.count / 1e7 })
+    }
+  return found.sort((a, b) => a.cost - b.cost)
 }
 
 interface Repair {
   readonly edit: Edit
+  /** The whole document after the edit. */
   readonly result: Document
+  readonly cost: number
 }
 
 /** Explains a line that every repair makes part of the text that began above it. */
 function continuation(lines: readonly string[], line: number, repairs: readonly Repair[]): string | undefined {
   const isText = ({ edit, result }: Repair): boolean =>
-    !edit.isPunctuation && !result.entries.some((entry) => entry.line === line)
-  const owner = repairs[0]?.result.entries.findLast((entry) => entry.line < line)
-  if (!owner?.key || !repairs.every(isText) || /^[ -]*[\w./-]+:(?: |$)/.test(lines[line] ?? '')) return undefined
+    !edit.isPunctuation && !entriesIn(result).some((entry) => entry.line === line)
+  const owner = repairs[0] && entriesIn(repairs[0].result).findLast((entry) => entry.line < line)
+  if (!owner?.key || !repairs.every(isText) || isKeyLine(lines[line] ?? '')) return undefined
   const above = lines.slice(owner.line + 1, line).findLast(isContent)
   const indent = above === undefined ? (lines[owner.line] ?? '').indexOf(owner.key) + 2 : indentOf(above)
   return `this line continues the value of ${code(owner.key)}, so it must be further right than that key. Indent each line of the value by ${spaces(indent)}`
@@ -146,7 +182,7 @@ function continuation(lines: readonly string[], line: number, repairs: readonly 
 function possibleParents(lines: readonly string[], line: number, repairs: readonly Repair[]): string {
   const choices = new Map<string, number>()
   for (const { edit, result } of repairs) {
-    const parent = result.entries.find((entry) => entry.line === line)?.parent
+    const parent = entriesIn(result).find((entry) => entry.line === line)?.parent
     if (parent && !edit.isPunctuation) choices.set(parent, indentOf(result.lines[line] ?? ''))
   }
   const ways = [...choices].map(([parent, indent]) => `by ${spaces(indent)} for ${code(parent)}`)
@@ -155,39 +191,40 @@ function possibleParents(lines: readonly string[], line: number, repairs: readon
   return `${labelOf(lines[line] ?? '')} is not indented correctly. ${remedy}`
 }
 
-/** Finds the one edit near a line that improves the document most. */
-export function layoutMistake(cluster: ClusterState, document: Document, near: number): LineAdvice | undefined {
-  const { lines } = document
-  if (lines.length > linesMax) return undefined
+/** Finds the edits near a line that improve the document most. */
+function bestRepairs(document: Document, near: number): Repair[] {
   const before = costOf(document)
-  const tried: { edit: Edit; result: Document; cost: number }[] = []
-  for (let line = Math.max(0, near - linesBefore); line <= near + 2; line++) {
-    if (!isContent(lines[line] ?? '')) continue
-    for (const edit of [...punctuationAt(lines, line), ...shiftsAt(lines, line)]) {
-      const { length } = edit.replacement
-      const result = examine(cluster, lines.toSpliced(line, length, ...edit.replacement))
-      const cost = costOf(result)
-      // A changed dash or colon that leaves other problems is more likely a new mistake than a repair.
-      const isClean = !result.problems.some(
-        (each) => edit.isPunctuation || each.line === near || (each.line >= line && each.line < line + length),
-      )
-      // Among equal results, prefer even indentation and then the smaller edit.
-      const unevenness = result.lines.filter((each) => isContent(each) && indentOf(each) % 2 === 1).length
-      if (cost <= before - 2 && cost < Infinity && isClean)
-        tried.push({ edit, result, cost: cost + unevenness / 1_000 + length / 1_000_000 })
-    }
+  const repairs: Repair[] = []
+  let problemsMax = Infinity
+  for (const { edit, cost: local, problems } of promisingEdits(document, near).slice(0, wholeTrialsMax)) {
+    if (problems > problemsMax) break
+    const lines = document.lines.map((line, at) => (reaches(edit, at) ? edit.change(line) : line))
+    const result = withLines(document, lines)
+    const cost = costOf(result)
+    // An edit that only trades one validation error for another explains nothing.
+    if (cost > before - costs.invalid || (before < costs.problem && cost >= costs.invalid)) continue
+    if (result.errorLine === undefined) problemsMax = problems
+    // A later syntax error hides the schema, so the excerpt's cost counts instead.
+    repairs.push({ edit, result, cost: result.errorLine === undefined ? cost + (local % 1) : cost + local })
   }
-  const least = Math.min(...tried.map(({ cost }) => cost))
-  const best = tried.filter(({ cost }) => cost === least)
+  const least = Math.min(...repairs.map(({ cost }) => cost))
+  return repairs.filter(({ cost }) => cost - least < 1e-9)
+}
+
+export function layoutMistake(document: Document, near: number): Mistake | undefined {
+  const { lines } = document
+  const best = isJson(document) ? [] : bestRepairs(document, near)
   const [first] = best
-  // An edit that only trades one validation error for another explains nothing.
-  if (!first || (before < 100 && first.cost >= 2)) return undefined
-  const { line, text, isShift } = first.edit
+  if (!first) return undefined
+  const { line, text, title, count, isPunctuation } = first.edit
+  const edits = editsTo(document, first.result.lines)
+  const place = { type: 'syntax', line, ...lineRange(document, line) } as const
   const isOneLine = best.every(({ edit }) => edit.line === line)
-  const continued = isOneLine ? continuation(lines, line, best) : undefined
-  if (continued) return { line, text: continued }
-  if (new Set(best.map(({ result }) => JSON.stringify(result.value))).size > 1)
-    return isOneLine ? { line, text: possibleParents(lines, line, best) } : undefined
-  const parent = first.result.entries.find((entry) => entry.line === line)?.parent
-  return { line, text: isShift && parent ? `${text}, so that it belongs to ${code(parent)}` : text }
+  const isParsed = first.result.errorLine === undefined
+  const continued = isOneLine && isParsed ? continuation(lines, line, best) : undefined
+  if (continued) return { ...place, text: continued, guess: edits }
+  if (new Set(best.map(({ result }) => JSON.stringify(isParsed ? result.value : result.lines))).size > 1)
+    return isOneLine ? { ...place, text: possibleParents(lines, line, best), guess: edits } : undefined
+  const parent = count === 1 && !isPunctuation && entriesIn(first.result).find((entry) => entry.line === line)?.parent
+  return { ...place, text: parent ? `${text}, so that it belongs to ${code(parent)}` : text, fix: { title, edits } }
 }

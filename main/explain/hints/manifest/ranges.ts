@@ -3,7 +3,7 @@ import type { ManifestFix, TextRange } from '../../../../preload/contract/manife
 import { isPlainString } from '../../../api/machinery/codec/yaml-scalar.ts'
 import type { YamlNode } from '../../../api/machinery/codec/yaml-tree.ts'
 import { code } from '../base/advice.ts'
-import { entryNear, type Document, type DocumentEntry } from './document.ts'
+import { entryNear, isJson, type Document, type DocumentEntry } from './document.ts'
 
 const lineStarts = new WeakMap<readonly string[], number[]>()
 
@@ -72,7 +72,7 @@ export function scalarFix(
   if (typeof value === 'string' && written.startsWith("'") && !value.includes('\n'))
     insert = `'${value.replaceAll("'", "''")}'`
   else if (typeof value === 'string' && node.kind === 'plain' && /^\w[\w./-]*(?::[\w./-]+)*$/.test(value))
-    insert = isPlainString(value) && !/^\s*\{\s*"/.test(document.text) ? value : insert
+    insert = isPlainString(value) && !isJson(document) ? value : insert
   return { title, edits: [{ ...nodeRange(document, node), insert }] }
 }
 

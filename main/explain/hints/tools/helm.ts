@@ -29,7 +29,8 @@ import { parseCommandFlags } from '../../../cli/common/flags.ts'
 import { globalFlags as kubectlFlags } from '../../../cli/common/global-flags.ts'
 import { CliError } from '../../../cli/common/cli-error.ts'
 import { unflaggedNamespaces } from '../syntax/namespace-flag.ts'
-import { atLine, documentsOf, manifestBytesMax, manifestsOf, unreadable } from '../manifest/manifests.ts'
+import { atLine, documentsOf, manifestBytesMax, manifestsOf } from '../manifest/manifests.ts'
+import { unreadable } from '../manifest/mistakes.ts'
 
 function nodeOf(command: HelmCommand, parent: string): CommandNode {
   const { use, short: summary, aliases, hidden, flags = [], subcommands = [] } = command

@@ -1,0 +1,121 @@
+/** Explains a document that is not YAML. */
+import { code } from '../base/advice.ts'
+import { codeFence, tabs } from './characters.ts'
+import { isJson, type Document } from './document.ts'
+import type { LayoutSearch } from './layout.ts'
+import type { Mistake } from './mistake.ts'
+import { closers, isContent, isQuote, outlineOf, type Opening } from './outline.ts'
+import { lineRange, lineStart } from './ranges.ts'
+import { fixTo, withLines } from './trial.ts'
+
+const atLine = (document: Document, line: number, text: string): Mistake => ({
+  type: 'syntax',
+  line,
+  ...lineRange(document, line),
+  text,
+})
+
+/** Finds where a line's content ends, before any comment. */
+const contentEnd = (line: string): number => line.replace(/ #[^"']*$/, '').trimEnd().length
+
+const lastContentBefore = (lines: readonly string[], end: number): number => lines.slice(0, end).findLastIndex(isContent)
+
+/** Lists the texts that close an opening, the likeliest first. */
+function closings(lines: readonly string[], { character, line, column, due, mismatch }: Opening): string[][] {
+  const closer = closers[character]!
+  const at = isQuote(character) ? line : mismatch === undefined ? lastContentBefore(lines, due) : due
+  const text = lines[at]!
+  const closed = (from: number, to = from): string[] => lines.with(at, text.slice(0, from) + closer + text.slice(to))
+  if (mismatch !== undefined) return [closed(mismatch), closed(mismatch, mismatch + 1)]
+  const end = contentEnd(text)
+  if (!isQuote(character)) return [closed(end)]
+  const other = end - 1 > column && isQuote(text.charAt(end - 1)) && text.indexOf(text.charAt(end - 1), column) === end - 1
+  // Between brackets, the value may end before the line does.
+  const inside = [...text.slice(0, end).matchAll(/[,\]}]/g)].filter(({ index }) => index > column).slice(-4)
+  return [other ? closed(end - 1, end) : closed(end), ...inside.reverse().map(({ index }) => closed(index))]
+}
+
+function notClosed(document: Document, opening: Opening, text: string): Mistake {
+  const { character, line, column, due } = opening
+  const repaired = closings(document.lines, opening).find((lines) => {
+    const { unclosed } = outlineOf(lines)
+    return (unclosed?.line ?? Infinity) > line && (withLines(document, lines).errorLine ?? Infinity) > due
+  })
+  const from = lineStart(document, line) + column
+  const fix = repaired && fixTo(document, repaired, `Add the closing ${code(closers[character]!)}`)
+  return { ...atLine(document, line, text), from, fix }
+}
+
+function unclosed(document: Document, errorLine: number): Mistake | undefined {
+  const opening = outlineOf(document.lines).unclosed
+  if (!opening || opening.line > errorLine) return undefined
+  const closer = code(closers[opening.character]!)
+  const text = isQuote(opening.character)
+    ? `a quote is not closed. Add the closing ${closer}`
+    : `a ${code(opening.character)} is not closed. Add the missing ${closer}`
+  return notClosed(document, opening, text)
+}
+
+/** Finds quotes that a later one happens to close, so that the document is valid YAML. */
+export function* overlongQuotes(document: Document): Generator<Mistake> {
+  for (const { line, column, character } of outlineOf(document.lines).overlong) {
+    const text = `this quote is not closed in its line, so the fields below it are part of the text. Add the closing ${code(character)}`
+    yield { ...atLine(document, line, text), from: lineStart(document, line) + column, level: 'remark' }
+  }
+}
+
+/** Finds a line between brackets that lacks its comma. */
+function missingComma(document: Document, errorLine: number): Mistake | undefined {
+  const { lines } = document
+  if (outlineOf(lines).roles[errorLine] !== 'flow') return undefined
+  const line = lastContentBefore(lines, errorLine)
+  const own = lines[line] ?? ''
+  const repaired = lines.with(line, `${own.slice(0, contentEnd(own))},${own.slice(contentEnd(own))}`)
+  if ((withLines(document, repaired).errorLine ?? Infinity) <= errorLine) return undefined
+  const mistake = atLine(document, line, 'there is no comma at the end of this line. Add one')
+  return { ...mistake, fix: fixTo(document, repaired, 'Add a comma') }
+}
+
+function template(document: Document, errorLine: number): Mistake | undefined {
+  const { roles } = outlineOf(document.lines)
+  const isAction = (text: string, at: number): boolean =>
+    at <= errorLine + 1 && roles[at] === 'structure' && /^[^"'#{]*\{\{/.test(text) && text.includes('}}')
+  const line = document.lines.findIndex(isAction)
+  if (line < 0) return undefined
+  return atLine(document, line, 'this is a template, not a finished manifest. Render it with Helm first')
+}
+
+/** Explains the errors that the parser reports at their own place. */
+function parserError(document: Document, line: number): Mistake | undefined {
+  const { offset = 0, problem } = document.error ?? {}
+  const from = document.start + offset
+  if (problem === undefined)
+    return atLine(document, line, 'this value has no JSON form, so kubectl cannot send it. If it is text, put it in quotes')
+  if (problem.startsWith('control characters')) {
+    const fix = { title: 'Remove the character', edits: [{ from, to: from + 1, insert: '' }] }
+    const text = `this line has the control character ${code(document.text.charAt(offset))}, which YAML does not allow. Remove it`
+    return { type: 'syntax', line, from, to: from + 1, text, fix }
+  }
+  if (/escape|hexdecimal/.test(problem))
+    return atLine(document, line, 'between double quotes, a backslash starts an escape such as `\\n`. For a backslash itself, write `\\\\`')
+  const anchor = /^unknown anchor '(.*)'/.exec(problem)?.[1]
+  if (anchor === undefined) return undefined
+  const text = `there is no anchor ${code(`&${anchor}`)} above this line. Add it, or put the value in quotes if it is text`
+  return { type: 'syntax', line, from, to: from + anchor.length + 1, text }
+}
+
+export function notYaml(document: Document, errorLine: number, search: LayoutSearch): Mistake {
+  const general = isJson(document)
+    ? 'this is not valid JSON. Check the commas, quotes and brackets in this line and the line above it'
+    : 'this is not valid YAML. Check the indentation, colons and quotes in this line and the line above it'
+  return (
+    codeFence(document, errorLine) ??
+    template(document, errorLine) ??
+    unclosed(document, errorLine) ??
+    tabs(document, errorLine) ??
+    parserError(document, errorLine) ??
+    missingComma(document, errorLine) ??
+    search(document, errorLine) ??
+    atLine(document, errorLine, general)
+  )
+}
