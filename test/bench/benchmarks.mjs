@@ -158,6 +158,12 @@ export const benchmarks = [
   },
   { name: 'storyboard', file: 'storyboard.ts', measures: 'Telling a story and laying out its picture', args: '[PODS]' },
   {
+    name: 'editor',
+    file: 'editor.ts',
+    measures: 'Checking a manifest of 2,000 lines, against one of 200',
+    args: '[ROUNDS]',
+  },
+  {
     name: 'guide',
     file: 'guide.ts',
     baseline: 'optional',
@@ -193,7 +199,7 @@ export const benchmarks = [
   {
     name: 'application-window',
     file: 'application-window.ts',
-    measures: "The longest task while the Application picture opens and changes, and its cost while still",
+    measures: 'The longest task while the Application picture opens and changes, and its cost while still',
     args: '[WORKLOADS…]',
   },
   {

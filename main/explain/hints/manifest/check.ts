@@ -75,9 +75,8 @@ function* manifestMistakes(cluster: ClusterState, question: Question): Generator
   const others: Document[] = []
   for (const document of documentsOf(cluster, '-', question.text)) {
     const copy = new RepairedDocument(document)
-    const isRead = yield* mistakesBehind(copy, (current, isNew) => mistakesIn(current, { cluster, search, base, isNew }))
+    yield* mistakesBehind(copy, (current, isNew) => mistakesIn(current, { cluster, search, base, isNew }))
     for (const object of objectsIn(copy.current)) {
-      // VALIDATION
       others.push(object)
     }
   }

@@ -41,7 +41,10 @@ export function misspelling(document: Document, problem: SchemaViolation): Mista
   if (!meant) return undefined
   const text = `${parent ? code(parent) : 'the object'} has no field ${code(key)}. ${didYouMean(meant)}`
   const isTaken = document.entries.some((entry) => entry.parent === parent && entry.key === meant)
-  return { ...atKey(document, problem, text), fix: keyNode && !isTaken ? scalarFix(document, keyNode, meant) : undefined }
+  return {
+    ...atKey(document, problem, text),
+    fix: keyNode && !isTaken ? scalarFix(document, keyNode, meant) : undefined,
+  }
 }
 
 /** Finds where the kind has a field of this name, if that is in one or two places. */
@@ -62,7 +65,9 @@ function unknownField(document: Document, problem: UnknownField): string {
     return `${lack} in this cluster's release of Kubernetes. Remove it, or use a release that has it`
   const homes = homesOf(document, problem)
   if (homes) return `${lack}. Move it to ${listOf(homes, 'or')}`
-  const explained = plain(`${resource?.singular || resource?.plural}.${parent.replace(/\[\d+\]/g, '')}`.replace(/\.$/, ''))
+  const explained = plain(
+    `${resource?.singular || resource?.plural}.${parent.replace(/\[\d+\]/g, '')}`.replace(/\.$/, ''),
+  )
   return `${lack}. Run ${code(`kubectl explain ${explained}`)} to list its fields`
 }
 

@@ -46,7 +46,9 @@ function missingField(document: Document, key: string, versions: readonly string
     )
   const wanted = key === 'apiVersion' && versions[0] ? `apiVersion: ${versions[0]}` : undefined
   const mistake = at(named(key) ?? first, `this object has no ${code(key)}. Add ${wanted ? code(wanted) : 'it'}`)
-  return wanted && !named(key) && only(versions) ? { ...mistake, fix: lineAbove(document, named('kind'), wanted) } : mistake
+  return wanted && !named(key) && only(versions)
+    ? { ...mistake, fix: lineAbove(document, named('kind'), wanted) }
+    : mistake
 }
 
 /** Explains an object whose `apiVersion` and `kind` do not name a resource type. */
@@ -67,7 +69,10 @@ export function typeProblem(cluster: ClusterState, document: Document): Mistake 
   })
   const missing = missingKind(cluster, apiVersion, kind)
   if (missing)
-    return at('kind', `this cluster has no kind ${code(kind)}${versions[0] ? ` in ${code(apiVersion)}` : ''}. ${missing}`)
+    return at(
+      'kind',
+      `this cluster has no kind ${code(kind)}${versions[0] ? ` in ${code(apiVersion)}` : ''}. ${missing}`,
+    )
   if (kind === 'Kustomization')
     return at('kind', 'this is a Kustomization, which `-f` cannot read. Use `-k` with its folder')
   if (versions[0]) {

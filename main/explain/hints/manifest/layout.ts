@@ -4,14 +4,7 @@
  */
 import { nearestNames } from '../../../api/machinery/nearest-name.ts'
 import { code } from '../base/advice.ts'
-import {
-  isCollection,
-  isJson,
-  objectsIn,
-  type Document,
-  type DocumentEntry,
-  type SchemaViolation,
-} from './document.ts'
+import { isCollection, isJson, objectsIn, type Document, type DocumentEntry, type SchemaViolation } from './document.ts'
 import { excerptAround, isItem, keyColumn } from './excerpt.ts'
 import type { Mistake } from './mistake.ts'
 import { indentOf, isContent, isKeyLine, outlineOf } from './outline.ts'
@@ -140,7 +133,10 @@ function promisingEdits(document: Document, near: number): { edit: Edit; cost: n
   const columns = new Set([0, ...excerpt.flatMap((line) => [indentOf(line), keyColumn(line), keyColumn(line) + 2])])
   const found = []
   for (const line of suspects)
-    for (const edit of [...punctuationAt(lines, line), ...(roles[line] === 'flow' ? [] : shiftsAt(lines, line, columns))]) {
+    for (const edit of [
+      ...punctuationAt(lines, line),
+      ...(roles[line] === 'flow' ? [] : shiftsAt(lines, line, columns)),
+    ]) {
       const after = excerpt.map((text, at) => (reaches(edit, kept[at]!) ? edit.change(text) : text))
       const result = withLines(document, after)
       if (result.errorLine !== undefined) continue

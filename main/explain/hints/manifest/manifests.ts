@@ -65,7 +65,12 @@ const kubectlSeparator = /(?<=^|\n)---/g
 export const yamlSeparator = /(?<=^|\n)(?<!(?:^|\n)%.*\n)---(?=\s|$)/g
 
 /** Splits a text into its documents, also after one that does not parse. Each may use the kinds that earlier ones define. */
-export function documentsOf(cluster: ClusterState, path: string, text: string, separator = kubectlSeparator): Manifest[] {
+export function documentsOf(
+  cluster: ClusterState,
+  path: string,
+  text: string,
+  separator = kubectlSeparator,
+): Manifest[] {
   const ranges = jsonRanges(text)
   const rest = ranges.at(-1)?.to ?? (text.startsWith('\ufeff') ? 1 : 0)
   const starts = [rest, ...Array.from(text.slice(rest).matchAll(separator), ({ index }) => rest + index)]

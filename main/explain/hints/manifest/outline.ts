@@ -31,8 +31,7 @@ export const closers: Readonly<Record<string, string>> = { '[': ']', '{': '}', '
 export const isQuote = (character: string): boolean => character === '"' || character === "'"
 
 /** The indentation with its dashes, the key, and any anchor or tag. */
-const lead =
-  /^([ \t]*(?:-[ \t]+)*)((?:"[^"]*" *|'[^']*' *|[^\s"'[{#](?:(?!\s#).)*?):(?:[ \t]+|$))?(?:[&!]\S*[ \t]+)*/
+const lead = /^([ \t]*(?:-[ \t]+)*)((?:"[^"]*" *|'[^']*' *|[^\s"'[{#](?:(?!\s#).)*?):(?:[ \t]+|$))?(?:[&!]\S*[ \t]+)*/
 
 export const valueColumn = (line: string): number => lead.exec(line)![0].length
 
@@ -111,7 +110,15 @@ function read(lines: readonly string[]): Outline {
       // Only the first unclosed value is followed to the end of the text, which keeps this linear.
       const { end, suspect } = spanAt(lines, line, column, owner, !unclosed)
       const isOverlong = suspect !== undefined && isQuote(suspect.character)
-      const isClosed = end !== undefined && (!isOverlong || parses(lines.slice(line, end + 1).join('\n').slice(column)))
+      const isClosed =
+        end !== undefined &&
+        (!isOverlong ||
+          parses(
+            lines
+              .slice(line, end + 1)
+              .join('\n')
+              .slice(column),
+          ))
       if (!isClosed) unclosed ??= suspect
       else if (isOverlong && isKeyLine(lines[suspect.due] ?? '')) overlong.push(suspect)
       const last = isClosed ? end : Math.max(line, (suspect?.due ?? 0) - 1)

@@ -18,7 +18,8 @@ const atLine = (document: Document, line: number, text: string): Mistake => ({
 /** Finds where a line's content ends, before any comment. */
 const contentEnd = (line: string): number => line.replace(/ #[^"']*$/, '').trimEnd().length
 
-const lastContentBefore = (lines: readonly string[], end: number): number => lines.slice(0, end).findLastIndex(isContent)
+const lastContentBefore = (lines: readonly string[], end: number): number =>
+  lines.slice(0, end).findLastIndex(isContent)
 
 /** Lists the texts that close an opening, the likeliest first. */
 function closings(lines: readonly string[], { character, line, column, due, mismatch }: Opening): string[][] {
@@ -29,7 +30,8 @@ function closings(lines: readonly string[], { character, line, column, due, mism
   if (mismatch !== undefined) return [closed(mismatch), closed(mismatch, mismatch + 1)]
   const end = contentEnd(text)
   if (!isQuote(character)) return [closed(end)]
-  const other = end - 1 > column && isQuote(text.charAt(end - 1)) && text.indexOf(text.charAt(end - 1), column) === end - 1
+  const other =
+    end - 1 > column && isQuote(text.charAt(end - 1)) && text.indexOf(text.charAt(end - 1), column) === end - 1
   // Between brackets, the value may end before the line does.
   const inside = [...text.slice(0, end).matchAll(/[,\]}]/g)].filter(({ index }) => index > column).slice(-4)
   return [other ? closed(end - 1, end) : closed(end), ...inside.reverse().map(({ index }) => closed(index))]
@@ -90,14 +92,22 @@ function parserError(document: Document, line: number): Mistake | undefined {
   const { offset = 0, problem } = document.error ?? {}
   const from = document.start + offset
   if (problem === undefined)
-    return atLine(document, line, 'this value has no JSON form, so kubectl cannot send it. If it is text, put it in quotes')
+    return atLine(
+      document,
+      line,
+      'this value has no JSON form, so kubectl cannot send it. If it is text, put it in quotes',
+    )
   if (problem.startsWith('control characters')) {
     const fix = { title: 'Remove the character', edits: [{ from, to: from + 1, insert: '' }] }
     const text = `this line has the control character ${code(document.text.charAt(offset))}, which YAML does not allow. Remove it`
     return { type: 'syntax', line, from, to: from + 1, text, fix }
   }
   if (/escape|hexdecimal/.test(problem))
-    return atLine(document, line, 'between double quotes, a backslash starts an escape such as `\\n`. For a backslash itself, write `\\\\`')
+    return atLine(
+      document,
+      line,
+      'between double quotes, a backslash starts an escape such as `\\n`. For a backslash itself, write `\\\\`',
+    )
   const anchor = /^unknown anchor '(.*)'/.exec(problem)?.[1]
   if (anchor === undefined) return undefined
   const text = `there is no anchor ${code(`&${anchor}`)} above this line. Add it, or put the value in quotes if it is text`

@@ -63,9 +63,11 @@ function wrongScalar(document: Document, problem: WrongType, wanted: ScalarShape
       ? { text: `${must}, ${problem}. Write ${code(String(meant))}`, fix: scalarFix(document, node, meant) }
       : { text: `${must}, ${problem}. ${remedy}` }
   if (wanted.type === 'boolean') return change(`not ${code(text)}`, 'Write one of the two, without quotes')
-  if (Number.isInteger(value)) return { text: `${code(text)} does not fit in ${code(path)}. Use a number with fewer digits` }
+  if (Number.isInteger(value))
+    return { text: `${code(text)} does not fit in ${code(path)}. Use a number with fewer digits` }
   if (typeof value === 'number') return change(`but ${code(text)} has a fraction`, 'Round it')
-  if (typeof value === 'boolean') return change(`but YAML reads ${code(text)} as ${code(String(value))}`, 'Write a number')
+  if (typeof value === 'boolean')
+    return change(`but YAML reads ${code(text)} as ${code(String(value))}`, 'Write a number')
   return change(`but ${code(text)} is text`, 'Write only digits, without a unit')
 }
 
