@@ -52,5 +52,8 @@ export async function perform({ command, power, page, view, usageOf, tellsCall }
   const ended = (): string | undefined =>
     commands.all.find(({ id, exitCode }) => !earlier.has(id) && exitCode !== undefined)?.id
   const id = await until(ended).toBeTruthy({ timeout: commandWaitMs })
-  if (id) usePlayer().open(id, undefined, 'story')
+  if (!id) return
+  usePlayer().open(id, undefined, 'story')
+  // The user may be typing the next command by now.
+  useNavigation().keepFocus()
 }

@@ -6,6 +6,7 @@ import type { LessonState, SummaryPicture } from '../../../preload/contract/less
 import { isPast } from '../../shared/bridge/past.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
+import { useLeftDocument } from '../../shared/stores/left-document.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import { useTimeline } from '../../shell/timeline/store.ts'
@@ -19,6 +20,7 @@ import { useShownParts } from './shown-parts.ts'
 /** Shows a page's picture, offers the way back to it, and in a summary compares it with the step's start. */
 const props = defineProps<{ state: LessonState }>()
 const commands = useCommands()
+const leftDocument = useLeftDocument()
 const player = usePlayer()
 const navigation = useNavigation()
 const time = useTime()
@@ -68,13 +70,19 @@ useReturnFromStory(
   () => props.state.pageIndex,
   show,
 )
-// A learner who worked in the Editor has not seen the picture change.
+/** A learner who worked in the Editor has not seen the picture change. */
+function showAfterEditor(): void {
+  if ((picture.value.inspect ?? picture.value.view) === undefined) return
+  show()
+  navigation.keepFocus()
+}
 watch(
   () => props.state.page.result?.passed,
-  (passed) => {
-    const hasPicture = (picture.value.inspect ?? picture.value.view) !== undefined
-    if (passed && hasPicture && navigation.place.view === 'editor') show()
-  },
+  (passed) => passed && navigation.place.view === 'editor' && showAfterEditor(),
+)
+watch(
+  () => leftDocument.current,
+  (left) => left && showAfterEditor(),
 )
 
 const beforeLabel = computed(() => (props.state.kind === 'repair' ? 'Before the repair' : 'At the start'))

@@ -22,7 +22,7 @@ export function useExplained(isWanted: () => boolean): void {
   watch(
     () => (isWanted() ? commands.all[0]?.id : undefined),
     // The page is about the command's own step.
-    (id) => id && player.open(id, commandStepKey, 'cluster'),
+    (id) => id && player.openUnasked(id, commandStepKey, 'cluster'),
     { immediate: true, flush: 'post' },
   )
 }
@@ -46,7 +46,7 @@ export function useStoryPictures(isWanted: () => boolean): void {
       const { failed, wrote, origin, hasCalls } = commands.lastAct!
       if (origin !== 'command' || wrote || hasCalls || !failed) shown = id
       // A view that the learner opened stays.
-      if (shown && navigation.place.view === 'map') player.open(shown, outcomeKey, 'story')
+      if (shown && navigation.place.view === 'map') player.openUnasked(shown, outcomeKey, 'story')
     },
     // After the caption has let go of the previous story.
     { flush: 'post' },

@@ -49,7 +49,7 @@ export function useInspected(picture: () => PagePicture, key: () => string) {
     () => {
       const isSelected = shown !== undefined && navigation.isSelected(shown.reference)
       if (shown?.key === key()) {
-        if (isSelected && navigation.filled) show()
+        if (isSelected && navigation.filled && !navigation.showsEditor) show()
         return
       }
       if (isSelected && !target.value) navigation.clear()
@@ -62,6 +62,7 @@ export function useInspected(picture: () => PagePicture, key: () => string) {
 
   const isAway = computed(() => {
     if (!target.value) return false
+    if (navigation.showsEditor) return true
     if ((picture().ask === 'files') !== (navigation.filled === 'files')) return true
     return !navigation.isSelected(target.value) || !navigation.filled || navigation.question !== question.value
   })

@@ -21,7 +21,7 @@ export function usePlayedStories(): void {
       // A failed command has its hint, and a view that the learner opened stays.
       if (!id || !wasLoaded || last.value!.failed || navigation.place.view !== 'map') return
       // A look does not interrupt a story. A change has closed it by now.
-      if (!subject.isOpen) player.open(id)
+      if (!subject.isOpen) player.openUnasked(id)
     },
     // After the caption has let go of the previous story.
     { flush: 'post' },

@@ -73,7 +73,7 @@ export function useDemonstration(state: () => LessonState, steps: () => Demonstr
       const hasRunOwn = !ran.value?.lines.includes(shells.lastRun?.text ?? '')
       if (!id || hasRunOwn || navigation.place.view !== 'map') return
       const picture = steps()?.picture
-      if (picture === 'story') return player.open(id, outcomeKey, 'story')
+      if (picture === 'story') return player.openUnasked(id, outcomeKey, 'story')
       if (picture === 'api-server') navigation.go('api-server', 'commands')
       subject.followCommand(id)
     },

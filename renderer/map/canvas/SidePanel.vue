@@ -6,7 +6,7 @@ import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePanel } from '../../shared/stores/panel.ts'
 
 defineOptions({ inheritAttrs: false })
-/** The map's part of the window's panel. It takes the focus, and returns it when it closes. */
+/** The map's part of the window's panel. It takes the focus unless the user works elsewhere, and returns it when it closes. */
 const { closeLabel = 'Close' } = defineProps<{
   label: string
   closeLabel?: string
@@ -17,12 +17,11 @@ const navigation = useNavigation()
 const windowPanel = usePanel()
 const panel = useTemplateRef('panel')
 const opener = document.activeElement as HTMLElement | null
-onMounted(() => panel.value?.focus())
-watch(
-  () => navigation.visits,
-  () => panel.value?.contains(document.activeElement) || panel.value?.focus(),
-  { flush: 'post' },
-)
+function takeFocus(): void {
+  if (!navigation.hasMovedOn() && !panel.value?.contains(document.activeElement)) panel.value?.focus()
+}
+onMounted(takeFocus)
+watch(() => navigation.visits, takeFocus, { flush: 'post' })
 onBeforeUnmount(() => panel.value?.contains(document.activeElement) && opener?.focus())
 </script>
 

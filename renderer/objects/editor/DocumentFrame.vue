@@ -23,7 +23,6 @@ defineProps<{ title: string; sentence: string }>()
   background: var(--depth-1);
   overflow: auto;
   overflow-wrap: anywhere;
-  container: editor / inline-size;
 }
 header {
   display: flex;

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { PanelLeft, Plus } from '@lucide/vue'
-import { computed, ref, shallowRef, watch } from 'vue'
+import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
@@ -15,6 +15,7 @@ import { draftKey, drafts, reloadDrafts, shortName, type DraftSource } from './d
 import { fileOf, sourceOf } from './file-source.ts'
 import { openManifest } from './new-manifest.ts'
 import { useOpenedFiles } from './opened-files.ts'
+import { usePictureTurn } from './picture-turn.ts'
 
 const lab = useLab()
 const lesson = useLesson()
@@ -38,6 +39,11 @@ const source = computed<DraftSource | undefined>((previous) => {
   return previous && draftKey(previous) === name ? previous : drafts.get(name)
 })
 const openKey = computed(() => source.value && draftKey(source.value))
+const root = useTemplateRef('root')
+const resume = usePictureTurn(
+  () => source.value,
+  () => root.value,
+)
 /** In a narrow view, the list folds away while a document is open. */
 const isListUnfolded = ref(false)
 watch(openKey, () => (isListUnfolded.value = false))
@@ -78,7 +84,7 @@ watch([openKey, () => drafts.size, () => shells.endedLines, () => lab.connected,
 </script>
 
 <template>
-  <div class="editor" :class="{ folds: source && !isListUnfolded }" @pointerenter="list">
+  <div ref="root" class="editor" :class="{ folds: source && !isListUnfolded }" @pointerenter="list" @focusin="resume">
     <nav aria-label="Files and drafts">
       <button class="button" @click="openManifest('New manifest', '')" @focus="list">
         <Plus :size="13" />New manifest

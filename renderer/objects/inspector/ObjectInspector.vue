@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ArrowLeft } from '@lucide/vue'
-import { computed, provide, ref, shallowRef, useTemplateRef, watch } from 'vue'
+import { computed, nextTick, provide, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import { lazyView } from '../../shared/design/view-content.ts'
 import { usePath } from '../../shared/api/collection.ts'
 import { resourcePath, useDiscovery } from '../../shared/api/discovery.ts'
@@ -63,8 +63,9 @@ const { answer: chosenAnswer, showsQuestions, ask: openAnswer, close } = useAnsw
 const answer = computed(() => (gone.value && !chosenAnswer.value?.isPicture ? undefined : chosenAnswer.value))
 
 const isPod = typeName(props.reference) === 'Pod'
+const isYamlFull = computed(() => navigation.filled === 'yaml')
 const fullPicture = computed(() => {
-  if (!object.value || !navigation.filled) return undefined
+  if (!object.value || !navigation.filled || isYamlFull.value) return undefined
   if (navigation.filled === 'inspector') return answer.value?.isPicture ? answer.value.component : undefined
   return isPod && navigation.filled === 'files' ? FilesPicture : pictureOf(object.value)?.component
 })
@@ -90,6 +91,7 @@ const liveTabs = computed(() => [
 const tabs = computed(() => ['Overview', 'YAML', 'Events', ...liveTabs.value])
 const hasDraft = drafts.has(draftKey(objectSource(lab.state?.name ?? '', props.reference)))
 const tab = ref(hasDraft ? 'YAML' : 'Overview')
+watch(isYamlFull, (isFull) => isFull && (tab.value = 'YAML'), { immediate: true })
 provide(openHistoryKey, () => {
   tab.value = 'History'
   navigation.filled = 'inspector'
@@ -99,7 +101,10 @@ watch(
   wantedField,
   (wanted) => {
     if (!wanted || !sameReference(wanted.reference, props.reference)) return
-    ;[tab.value, field.value, wantedField.value] = ['YAML', wanted.field, undefined]
+    wantedField.value = undefined
+    // The same field may be asked for again.
+    field.value = undefined
+    void nextTick(() => (field.value = wanted.field))
   },
   { immediate: true },
 )
@@ -113,16 +118,22 @@ watch(
   },
   { immediate: true },
 )
-watch(tab, (next) => next === 'Logs' || (log.value = undefined))
+watch(tab, (next) => {
+  if (next !== 'Logs') log.value = undefined
+  if (next === 'YAML') return
+  field.value = undefined
+  navigation.leaveYaml()
+})
 watch(tabs, (offered) => offered.includes(tab.value) || (tab.value = 'Overview'))
 watch(
   () => navigation.question,
   (id) => id && (tab.value = 'Overview'),
 )
+defineExpose({ showsYaml: computed(() => tab.value === 'YAML') })
 </script>
 
 <template>
-  <header class="head" :class="{ brief: fullPicture }">
+  <header class="head" :class="{ brief: fullPicture || isYamlFull, yaml: isYamlFull }">
     <p class="label">
       {{ reference.kind }}<template v-if="reference.namespace"> in {{ reference.namespace }}</template>
     </p>
@@ -164,10 +175,20 @@ watch(
   >
   <EmptyState v-else-if="!object" title="Reading" busy />
   <component :is="fullPicture" v-else-if="fullPicture" :key="object.metadata.uid" :object="object" />
-  <template v-else-if="resource">
+  <div v-else-if="resource" class="parts" :class="{ yaml: isYamlFull }">
     <!-- An answer words the finding itself, where that matters to its question. -->
-    <ObjectLead v-if="!gone && !(answer && tab === 'Overview')" :object="object" :finding="finding" />
-    <TabRow v-model="tab" :tabs="tabs" label="About this object" @click="navigation.question = undefined" />
+    <ObjectLead
+      v-if="!gone && (isYamlFull ? finding : !(answer && tab === 'Overview'))"
+      :object="object"
+      :finding="finding"
+    />
+    <TabRow
+      v-if="!isYamlFull"
+      v-model="tab"
+      :tabs="tabs"
+      label="About this object"
+      @click="navigation.question = undefined"
+    />
     <div ref="body" class="body">
       <template v-if="tab === 'Overview'">
         <AnswerPane
@@ -201,7 +222,7 @@ watch(
       >
       <LogView v-else-if="tab === 'Logs'" :object="object" :start="log" />
     </div>
-  </template>
+  </div>
 </template>
 
 <style scoped>
@@ -215,6 +236,11 @@ watch(
   align-items: baseline;
   gap: 0 var(--space-3);
   padding: 4px 110px 2px var(--space-3);
+}
+.head.yaml {
+  min-height: 31px;
+  padding: 5px 210px 4px var(--space-3);
+  border-bottom: 1px solid var(--hairline);
 }
 .brief h1 {
   order: -1;
@@ -256,12 +282,39 @@ h1 {
 .state :deep(.mark) {
   margin-top: 3px;
 }
+.parts {
+  display: flex;
+  flex: 1;
+  flex-direction: column;
+  min-height: 0;
+}
+/* The finding says what to edit, so it stays in sight. It stands after the text, which must not move when it comes. */
+.parts.yaml > .object-lead {
+  order: 1;
+  max-height: 22%;
+  margin: 0;
+  padding-block: var(--space-2);
+  border-top: 1px solid var(--hairline);
+}
+@container inspector (width >= 800px) {
+  .parts.yaml {
+    flex-direction: row;
+  }
+  .parts.yaml > .object-lead {
+    align-content: start;
+    width: 300px;
+    max-height: none;
+    border-top: 0;
+    border-left: 1px solid var(--hairline);
+  }
+}
 .body {
   display: flex;
   flex: 1;
   flex-direction: column;
   /* Above a tall terminal, the whole panel scrolls instead. */
   min-height: 48px;
+  min-width: 0;
   overflow: auto;
 }
 .page {

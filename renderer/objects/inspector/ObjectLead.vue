@@ -50,7 +50,7 @@ const purpose = computed(() => (health.value.mark === 'running' && !isOff.value 
   flex: none;
   grid-template-columns: minmax(0, 900px);
   gap: 6px;
-  max-height: 56%;
+  max-height: 60%;
   margin-top: 6px;
   padding: 0 var(--space-4) 2px;
   overflow: auto;
@@ -73,7 +73,7 @@ const purpose = computed(() => (health.value.mark === 'running' && !isOff.value 
 }
 @media (max-height: 560px) {
   .object-lead {
-    max-height: 40%;
+    max-height: 46%;
   }
 }
 </style>

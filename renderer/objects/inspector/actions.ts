@@ -23,6 +23,9 @@ export const restartable = new Set(['apps/Deployment', 'apps/DaemonSet', 'apps/S
 export const drainCommand = (node: string): string =>
   buildCommand('kubectl drain', [node], { '--ignore-daemonsets': true, '--delete-emptydir-data': true })
 
+export const editCommand = ({ metadata: { name, namespace } }: ApiObject, resource: Resource): string =>
+  buildCommand('kubectl edit', [wordFor(resource), name], { '-n': namespace })
+
 /** The actions that an object's resource supports. Scale asks for `scaled` replicas. */
 export function actionsFor(
   object: ApiObject,

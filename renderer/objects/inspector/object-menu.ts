@@ -16,13 +16,14 @@ import { canRehearse, openRehearseDialog, rehearsalTargetOf } from '../../shared
 import { useTerminals } from '../../shared/stores/terminals.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
 import { questionsFor } from '../answers/answers.ts'
-import { actionsFor, type Action } from './actions.ts'
+import { actionsFor, editCommand, type Action } from './actions.ts'
 import { deletionQuestion } from './deletion-question.ts'
 import { hasFiles } from './has-files.ts'
 import { showLog } from './logs/wanted-log.ts'
 import { machineOf } from './machine-of.ts'
 import { lastRunOf, suitedActions, type Situation } from './main-action.ts'
 import { isAvailable, isOffered, mayWrite } from '../../shared/bridge/availability.ts'
+import { showYaml } from '../../shared/stores/shown-field.ts'
 import { askFirst } from '../../shared/stores/confirmation.ts'
 
 export interface ObjectMenu {
@@ -51,7 +52,11 @@ export function objectMenu(object: ApiObject, resource: Resource, { fault, scale
     .map((action): ObjectAction => ({ ...action, run: () => run(action, object, resource) }))
   const machine = machineOf(object, lab.machines)
   const groups: ObjectAction[][] = [
-    [...lastRunActions({ object, fault }), ...commands.filter(({ danger }) => !danger)],
+    [
+      ...lastRunActions({ object, fault }),
+      ...commands.filter(({ danger }) => !danger),
+      ...editActions(object, resource),
+    ],
     machine ? machineActions(machine) : [],
     toolActions(object),
     commands.filter(({ danger }) => danger),
@@ -64,6 +69,11 @@ export function objectMenu(object: ApiObject, resource: Resource, { fault, scale
 function lastRunActions(situation: Situation): ObjectAction[] {
   const last = podOf(situation.object) && lastRunOf(situation)
   return last ? [{ id: 'last-logs', title: 'Logs of the last run', run: () => showLog(last) }] : []
+}
+
+function editActions(object: ApiObject, resource: Resource): ObjectAction[] {
+  if (!mayWrite() || !resource.verbs.includes('patch')) return []
+  return [{ title: 'Edit', command: editCommand(object, resource), run: () => showYaml(referenceTo(object)) }]
 }
 
 const questionActions = (object: ApiObject, ask: (id: string) => void): ObjectAction[] =>

@@ -23,8 +23,8 @@ export interface Following {
   readonly step?: string | undefined
 }
 
-/** What covers the view: the whole inspector, only the object's picture, or a pod's Files. */
-export type Filled = 'inspector' | 'picture' | 'files'
+/** What covers the view: the whole inspector, only the object's picture, a pod's Files, or the object's YAML. */
+export type Filled = 'inspector' | 'picture' | 'files' | 'yaml'
 
 /** They share the choice of a node. */
 const nodeViews: ReadonlySet<ViewName> = new Set(['nodes', 'kube-proxy', 'runtime'])
@@ -53,17 +53,20 @@ export const useNavigation = defineStore('navigation', () => {
     set: (next) => (filling.value = next),
   })
   const question = ref<string>()
-  // A view that the user opens must not stay covered.
+  /** The object's picture whose place its YAML has taken. */
+  const underYaml = ref<Filled>()
+  const yamlVisits = ref(0)
+  // A view that opens must not stay covered. Only the user's own visits take the editor away.
   watch(
     () => hashOf(place.value),
-    () => (filled.value = undefined),
+    () => filling.value === 'yaml' || (filled.value = undefined),
     { flush: 'sync' },
   )
   watch(
     selection,
     (next) => {
       question.value = undefined
-      if (!next) filled.value = undefined
+      if (!next || filling.value === 'yaml') filled.value = undefined
     },
     { flush: 'sync' },
   )
@@ -73,6 +76,7 @@ export const useNavigation = defineStore('navigation', () => {
   let knownHash = window.location.hash
   const followHash = (): void => {
     if (knownHash !== window.location.hash) visits.value++
+    if (hashOf(placeOf(window.location.hash)) !== hashOf(place.value)) filled.value = undefined
     knownHash = window.location.hash
     place.value = placeOf(window.location.hash)
     following.value = followingOf(window.location.hash)
@@ -136,9 +140,25 @@ export const useNavigation = defineStore('navigation', () => {
     selections,
     /** Counts the routes that the user opens, also the present one again. */
     visits,
-    /** Tells whether the user has taken the keyboard elsewhere since the last visit. */
-    hasMovedOn: useVisitFocus(visits),
+    ...useVisitFocus(computed(() => visits.value + yamlVisits.value)),
     filled,
+    /** An object's YAML or a document of the Editor has the picture's place. */
+    showsEditor: computed(() =>
+      filled.value ? filled.value === 'yaml' : place.value.view === 'editor' && place.value.path.length > 0,
+    ),
+    underYaml: computed(() => underYaml.value),
+    /** Gives the picture's place to the selected object's YAML. */
+    fillWithYaml(): void {
+      yamlVisits.value++
+      if (filled.value === 'yaml') return
+      underYaml.value = filled.value === 'inspector' ? undefined : filled.value
+      question.value = undefined
+      filled.value = 'yaml'
+    },
+    /** Brings back the picture that the YAML covers. */
+    leaveYaml(): void {
+      if (filled.value === 'yaml') filled.value = underYaml.value
+    },
     /** The id of the inspector's open answer. */
     question,
     /** Opens an answer about the selected object, or about `reference`. */

@@ -220,6 +220,12 @@ export const usePlayer = defineStore('player', () => {
       }
     },
     open,
+    /** Opens a story that the user did not ask for. It takes neither the focus nor the editor's place. */
+    openUnasked(...parameters: Parameters<typeof open>): void {
+      if (navigation.showsEditor) return
+      open(...parameters)
+      navigation.keepFocus()
+    },
     /** Opens the story of a call that the lab has kept. */
     async openCall(key: string): Promise<void> {
       const id = await call('observe.callStory', { key })

@@ -5,11 +5,15 @@ function isPassing(element: Element): boolean {
   return element.matches('body, [role=dialog] *, [role=menu] *') || !element.checkVisibility()
 }
 
-/**
- * Remembers where the focus was at each visit to a route. The result tells whether the user has gone on to work
- * elsewhere since then, so that a view that loads late can leave the keyboard alone.
- */
-export function useVisitFocus(visits: Ref<number>): () => boolean {
+export interface VisitFocus {
+  /** Tells whether the user has taken the keyboard elsewhere since the last visit. */
+  readonly hasMovedOn: () => boolean
+  /** Call it after a visit that the user did not ask for. Its view then leaves the keyboard where it is. */
+  readonly keepFocus: () => void
+}
+
+/** Remembers where the focus was at each visit to a route, so that a view that loads late can leave the keyboard alone. */
+export function useVisitFocus(visits: Ref<number>): VisitFocus {
   let origin: Element | null = null
   let hasActed = false
   watch(
@@ -39,8 +43,11 @@ export function useVisitFocus(visits: Ref<number>): () => boolean {
   window.addEventListener('pointerdown', onAction, options)
   onScopeDispose(() => listening.abort())
 
-  return () => {
-    const now = document.activeElement ?? document.body
-    return now !== origin && !now.matches('body, main')
+  return {
+    hasMovedOn() {
+      const now = document.activeElement ?? document.body
+      return now !== origin && !now.matches('body, main')
+    },
+    keepFocus: () => void (origin = null),
   }
 }

@@ -1,16 +1,30 @@
 <script setup lang="ts">
 import { ChevronLeft, ChevronRight } from '@lucide/vue'
+import { computed } from 'vue'
 import { commandKeyText } from '../../shared/design/keys.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePanel } from '../../shared/stores/panel.ts'
+import { availableViews } from './views.ts'
 
-/** Leads back to what the panel showed before. */
+/** Leads back to what the panel showed before, or to the picture that an object's YAML covers. */
 const navigation = useNavigation()
 const panel = usePanel()
+const covered = computed(() => {
+  if (navigation.underYaml) return navigation.underYaml === 'files' ? 'Files' : 'the picture'
+  return availableViews().find(({ name }) => name === navigation.place.view)?.title ?? 'Map'
+})
 </script>
 
 <template>
-  <div v-if="panel.previous || panel.next" class="history" :class="{ brief: navigation.filled }">
+  <button
+    v-if="navigation.filled === 'yaml'"
+    class="button uncover"
+    :title="`Back to ${covered} (${commandKeyText('inspector.back')})`"
+    @click="navigation.leaveYaml()"
+  >
+    <ChevronLeft :size="16" aria-hidden="true" />Back to {{ covered }}
+  </button>
+  <div v-else-if="panel.previous || panel.next" class="history" :class="{ brief: navigation.filled }">
     <button
       v-if="panel.previous"
       class="back"
@@ -66,6 +80,15 @@ svg {
   height: 24px;
   margin-left: auto;
   outline-offset: -2px;
+}
+.uncover {
+  position: absolute;
+  z-index: 4;
+  top: 3px;
+  right: 36px;
+  height: 24px;
+  min-height: 0;
+  padding-left: 4px;
 }
 /* A picture that fills the view needs the height, so the arrows join the inspector's own buttons. */
 .brief {

@@ -1,8 +1,11 @@
 <script setup lang="ts">
+import { FilePen } from '@lucide/vue'
 import { computed, defineAsyncComponent, nextTick, useTemplateRef, watch } from 'vue'
 import { useCommands } from '../../shared/stores/commands.ts'
 import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
 import { useLab } from '../../shared/stores/lab.ts'
+import { useLeftDocument } from '../../shared/stores/left-document.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 import { useTimeline } from '../timeline/store.ts'
@@ -18,12 +21,21 @@ const props = defineProps<{ isViewShown: boolean }>()
 const commands = useCommands()
 const diagnosis = useDiagnosisVisibility()
 const lab = useLab()
+const leftDocument = useLeftDocument()
+const navigation = useNavigation()
 const player = usePlayer()
 const subject = useSubject()
 const timeline = useTimeline()
 const hasStoryLine = computed(
-  () => props.isViewShown && subject.hasView && !subject.component && !subject.isInPanel && isOffered('observe.story'),
+  () =>
+    props.isViewShown &&
+    !navigation.showsEditor &&
+    subject.hasView &&
+    !subject.component &&
+    !subject.isInPanel &&
+    isOffered('observe.story'),
 )
+const wayBack = computed(() => (props.isViewShown && !navigation.filled ? leftDocument.current : undefined))
 const hasStory = computed(() => subject.offered.subject || subject.isOpen || player.stage !== undefined)
 const hasLostStories = computed(() => lab.state?.restarted && commands.all.length === 0)
 const idleText = computed(
@@ -46,9 +58,14 @@ watch(
   <div class="captions">
     <RemoteNotices v-if="lab.remote" :remote="lab.remote" />
     <LabNotices />
-    <div v-if="hasStoryLine" ref="line" class="story-line">
-      <StoryCaption v-if="hasStory && !diagnosis.awaitsPrediction" />
-      <p v-else class="idle second clip">{{ idleText }}</p>
+    <div v-if="hasStoryLine || wayBack" class="line">
+      <button v-if="wayBack" class="button way-back" @click="leftDocument.reopen()">
+        <FilePen :size="13" aria-hidden="true" /><span class="clip">Back to {{ wayBack.title }}</span>
+      </button>
+      <div v-if="hasStoryLine" ref="line" class="story-line">
+        <StoryCaption v-if="hasStory && !diagnosis.awaitsPrediction" />
+        <p v-else class="idle second clip">{{ idleText }}</p>
+      </div>
     </div>
     <TimelineCaption v-if="timeline.isShown" />
   </div>
@@ -64,9 +81,22 @@ watch(
 .captions:has(*) {
   padding-bottom: 2px;
 }
+.line {
+  display: flex;
+  align-items: center;
+  gap: var(--space-2);
+}
+.way-back {
+  flex: none;
+  max-width: 30%;
+}
+.way-back svg {
+  flex: none;
+}
 /* Not on the caption itself: in Electron 41, a container that changes its `display` does not lay out a new child. */
 .story-line {
   container: caption / inline-size;
+  flex: 1;
   min-height: 30px;
 }
 .idle {
@@ -74,7 +104,7 @@ watch(
   text-align: center;
 }
 /* A notice takes the place of the line that says least. */
-:deep(.caption-card) ~ .story-line:has(.idle) {
+:deep(.caption-card) ~ .line:has(.idle):not(:has(.way-back)) {
   display: none;
 }
 </style>

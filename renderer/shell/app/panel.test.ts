@@ -4,6 +4,8 @@ import { useSidePanel } from '../../map/cluster-map/use-side-panel.ts'
 import { useFieldReference } from '../../shared/stores/field-reference.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePanel } from '../../shared/stores/panel.ts'
+import { usePlayer } from '../../shared/stores/player.ts'
+import { showField, showYaml } from '../../shared/stores/shown-field.ts'
 import { withLab } from '../../testing/mount.ts'
 
 const pod = (name: string) => ({ group: '', kind: 'Pod', namespace: 'default', name })
@@ -77,4 +79,31 @@ it('uncovers what is opened again, and a covered inspector does not fill the vie
   expect(navigation.filled).toBeUndefined()
   await after(useFieldReference().close)
   expect(navigation.filled).toBe('inspector')
+})
+
+it('returns from an object’s YAML to its own picture, but not to another object’s', () => {
+  const { navigation } = setUp()
+  const filledAfterYamlOf = (name: string) => {
+    navigation.selectObject(pod('a'))
+    navigation.filled = 'files'
+    showField(pod(name), 'spec.volumes')
+    expect(navigation.filled).toBe('yaml')
+    navigation.leaveYaml()
+    return navigation.filled
+  }
+  expect(['a', 'b'].map(filledAfterYamlOf)).toEqual(['files', undefined])
+})
+
+it('keeps an object’s YAML in the picture’s place until the user goes elsewhere', () => {
+  const { navigation } = setUp()
+  const staysAfter = (act: () => void): boolean => {
+    navigation.go('map', 'story')
+    showYaml(pod('a'))
+    act()
+    return navigation.showsEditor
+  }
+  expect(staysAfter(() => navigation.replace({ view: 'map', path: [] }))).toBe(true)
+  expect(staysAfter(() => usePlayer().openUnasked('Pod/default/b'))).toBe(true)
+  expect(staysAfter(() => usePlayer().open('Pod/default/b'))).toBe(false)
+  expect(staysAfter(() => navigation.selectObject(pod('b')))).toBe(false)
 })

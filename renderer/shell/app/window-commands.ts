@@ -65,16 +65,17 @@ function panelCommands(): CommandHandlers {
   const panel = usePanel()
   /** Esc must not close something that is out of sight. */
   const isCovering = (): boolean => panel.shown !== 'inspector' && panel.previous !== undefined
+  const back = (): void => (navigation.filled === 'yaml' ? navigation.leaveYaml() : panel.back())
   return {
     'inspector.close': {
       when: () => isCovering() || navigation.canGoOut || isInStory(),
       run() {
-        if (isCovering()) panel.back()
+        if (isCovering() || navigation.filled === 'yaml') back()
         else if (isInStory() && !navigation.selection) usePlayer().close()
         else navigation.goOut()
       },
     },
-    'inspector.back': { when: () => panel.previous !== undefined, run: panel.back },
+    'inspector.back': { when: () => panel.previous !== undefined || navigation.filled === 'yaml', run: back },
     'inspector.forward': { when: () => panel.next !== undefined, run: panel.forward },
   }
 }

@@ -154,11 +154,11 @@ is my app ready for production: go.rehearse|Rehearse
 send some fake traffic: lab.traffic|Send traffic
 what does the kubelet do: term kubelet|go.nodes
 what do the controllers do: term controller|go.controllers
-explain services to me: term Service|lesson 
+explain services to me: term Service|lesson
 where does the cluster store its state: go.etcd|etcd Keys
 look at the dns records: dns Records
 give me a challenge: Drills|Practise
-start a tutorial: go.lessons|lesson 
+start a tutorial: go.lessons|lesson
 carry on with my last lesson: Unfinished
 study with flash cards: cards\.
 how ready am I for CKAD: Prepare for an exam|Progress|Mock exams
@@ -261,7 +261,7 @@ is web reachable from outside: reachability|network
 put heavy load on the site: lab.traffic|Send traffic
 will my update cause downtime: ehearse
 visualize how requests move between services: go.graph|go.network
-what happens when I create a deployment: terminal.explain|lesson 
+what happens when I create a deployment: terminal.explain|lesson
 show the steps of the rollout: terminal.explain|answer rollout|lesson .*roll
 who writes into etcd: connection etcd|go.etcd
 what is the kubelet up to: go.nodes|term kubelet
@@ -280,7 +280,7 @@ hide the side menu: view.sidebar
 what do the colors mean: manual|go.manual|go.map
 kubectl get pods -A: terminal.type
 I'm new, where do I start: how-kubernetes-works|guide
-edit the yaml of api: YAML Deployment api
+edit the yaml of api: Edit Deployment api
 give me something to troubleshoot: Drills
 why can't web reach api: reachability .*Service.*api
 only let api talk to the database: isolate-pods

@@ -31,6 +31,7 @@ export async function perform(request: WindowRequest, isAllowed: () => boolean):
   else if (request.type === 'object') navigation.selectObject(request.object)
   else if (request.type === 'story') usePlayer().open(request.id)
   else if (request.type === 'command') machine = await suggest(request.line, isAllowed)
+  navigation.keepFocus()
   const { place, selection, following } = navigation
   return {
     route: hashOf(place).slice('#/'.length),

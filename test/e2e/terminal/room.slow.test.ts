@@ -136,6 +136,74 @@ test('a hint takes no row, and covers none', async () => {
   await picture('hint')
 })
 
+const editor = () => page.locator('.cm-content')
+const cursorLine = () => page.locator('.cm-activeLine').innerText()
+/** Expects the editor above the terminal at its usual height, with room for 15 lines of 80 columns. */
+async function expectRoomyEditor(): Promise<void> {
+  await expect.poll(rows, soon).toBe(8)
+  const text = (await page.locator('.cm-scroller').boundingBox())!
+  const line = (await page.locator('.cm-activeLine').boundingBox())!
+  expect(text.height / line.height).toBeGreaterThanOrEqual(15)
+  expect(text.width).toBeGreaterThan(700)
+  expect(text.y + text.height).toBeLessThan((await box()).y)
+}
+
+test('an object’s YAML takes the picture’s place with the first key, and gives it back when it is applied', async () => {
+  await run('clear; kubectl create configmap note --from-literal=text=a; seq 40', /^40$/m)
+  await showView(page, 'objects/configmaps')
+  await page.getByRole('row', { name: /\bnote\b/ }).click()
+  await page.getByRole('tab', { name: 'YAML' }).click()
+  await editor().getByText('text').click()
+  await page.keyboard.press('End')
+  expect(await page.getByRole('main').isVisible()).toBe(true)
+  await page.keyboard.type('bc')
+  await page.getByRole('main').waitFor({ state: 'hidden' })
+  expect(await cursorLine()).toBe('  text: abc')
+  await expectRoomyEditor()
+  await picture('yaml')
+  expect(await layoutFaults(page)).toEqual([])
+  await expectAccessible(page, '.window-panel')
+
+  await button(page, 'Back to Objects').click()
+  await page.getByRole('main').waitFor()
+  await button(page, 'Full size').click()
+  await page.keyboard.press('Control+z')
+  expect(await cursorLine()).not.toContain('abc')
+  await page.keyboard.type('d')
+  await page.keyboard.press('Control+Enter')
+  await button(page, 'Apply').click()
+  await page.getByRole('main').waitFor()
+  await editor()
+    .getByText(/^ ?ab?d$/)
+    .waitFor()
+  await button(page, 'Close the inspector').click()
+})
+
+test('a file keeps its room during reads and refusals, and the picture gets its turn after an apply', async () => {
+  await run('clear; kubectl create configmap file --dry-run=client -o yaml > file.yaml; seq 40', /^40$/m)
+  await expect.poll(rows, soon).toBeGreaterThan(8)
+  await showView(page, 'editor/file/file.yaml')
+  await editor().getByText('file', { exact: true }).click()
+  await expectRoomyEditor()
+  await page.keyboard.press('End')
+  await page.keyboard.type('-one')
+  await run('clear; kubectl apply -f file.yaml; sleep 2; seq 41', /^41$/m)
+  await button(page, 'Save').click()
+  await run('clear; kubectl apply -f file.yaml -n absent; sleep 2; seq 42', /^42$/m)
+  await run('clear; kubectl get pods -A; sleep 1; echo ended $((6*9))', /ended 54/)
+  await expectRoomyEditor()
+  await picture('file')
+
+  await run('clear; kubectl apply -f file.yaml', /file-one created/)
+  await page.locator('.map').waitFor()
+  expect(await page.locator('.xterm:visible textarea:focus').count()).toBe(1)
+  await button(page, 'Back to file.yaml').click()
+  await expect.poll(cursorLine, soon).toBe('  name: file-one')
+  await page.keyboard.press('Control+z')
+  expect(await cursorLine()).not.toContain('file-one')
+  await showView(page, 'map')
+})
+
 test('a dragged height stays, also after a reload, until the user asks for automatic', async () => {
   const edge = page.getByRole('separator', { name: 'Height of the terminal' })
   for (const key of ['ArrowUp', 'ArrowUp', 'ArrowUp']) await edge.press(key)
@@ -158,7 +226,6 @@ test('in a wide window it stands beside the picture and widens for a table, unle
   await picture('wide-table')
   await page.keyboard.press('Control+.')
   await expect.poll(async () => (await box()).width, soon).toBe(width)
-  // The story takes the focus when it has loaded, which would close a menu.
   await region(page, 'Story').waitFor()
   await settled(page)
   await picture('wide-story')

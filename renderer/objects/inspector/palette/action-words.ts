@@ -22,6 +22,7 @@ export const actionWords: Readonly<Record<string, ActionWords>> = {
   Restart: {},
   Undo: { label: 'Roll back' },
   YAML: { label: 'YAML of', needsSubject: true },
+  Edit: { needsSubject: true },
   'Log in': { label: 'Log in to' },
   'Power off': { warning: 'It loses power at once.' },
   'Power on': {},

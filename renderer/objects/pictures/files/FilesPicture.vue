@@ -3,18 +3,17 @@ import { X } from '@lucide/vue'
 import { computed, provide, reactive, ref, shallowRef, watch } from 'vue'
 import type { Pod } from '../../../../main/api/generated/types.ts'
 import { sourceUid } from '../../../../main/api/machinery/pod.ts'
-import type { ApiObject, ObjectReference } from '../../../../main/explain/objects/object.ts'
+import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import type { FilesQuery } from '../../../../preload/contract/topics/container-files.ts'
 import WholePictureButton from '../../../dashboards/picture/WholePictureButton.vue'
 import { whyUnavailable } from '../../../shared/bridge/availability.ts'
 import { useLatest } from '../../../shared/bridge/stream.ts'
 import EmptyState from '../../../shared/design/EmptyState.vue'
 import { useDiagnosisVisibility } from '../../../shared/stores/diagnosis-visibility.ts'
-import { useNavigation } from '../../../shared/stores/navigation.ts'
 import { usePictureParts } from '../../../shared/stores/picture-parts.ts'
 import { wantedRefusal } from '../../../shared/stores/open-files.ts'
 import DiagnosisGate from '../../diagnosis/DiagnosisGate.vue'
-import { showField as selectField } from '../../../shared/stores/shown-field.ts'
+import { showField } from '../../../shared/stores/shown-field.ts'
 import { chosenContainer, containerViews } from '../pod/containers.ts'
 import { refusalKey, userText } from '../../../../main/explain/objects/disagreement.ts'
 import PathDetails from './PathDetails.vue'
@@ -110,10 +109,6 @@ const columns = computed(() => {
     ['Volumes', 'outlive a restart'],
   ]
 })
-function showField(reference: ObjectReference, field: string | undefined): void {
-  selectField(reference, field)
-  useNavigation().filled = 'inspector'
-}
 const unavailable = computed(() => whyUnavailable('observe.files'))
 </script>
 

@@ -57,8 +57,10 @@ action.Undo: roll back, revert the deployment, undo the rollout, previous versio
   undo the release, go back a version, use the older version, put the old version back, roll back the update,
   roll back a bad deploy of it
 action.YAML: yaml, show the manifest, see the spec, its definition, export as yaml, raw object, print the config,
-  source of it, get yaml, dump it, view as json, full spec, how is it defined, edit its yaml, change the manifest,
-  edit the spec, modify its definition
+  source of it, get yaml, dump it, view as json, full spec, how is it defined
+action.Edit: edit it, edit its yaml, change the manifest, edit the spec, modify its definition, kubectl edit,
+  edit the yaml of it, open it in the editor, edit the live object, edit the deployment, edit the service,
+  edit it in place
 action.Delete: delete it, remove it, get rid of it, kill a pod, terminate a pod, tear it down, trash it, clean it up,
   uninstall it, drop it, throw it away, crash a pod, shoot a pod, delete a pod and watch it return, take down a pod,
   what if a pod dies, delete the deployment, delete the service, make a pod crash, kill the container, wipe it,

@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia'
 import { computed, onScopeDispose, ref, shallowRef } from 'vue'
 import { useLesson } from '../../../shared/stores/lessons.ts'
+import { useNavigation } from '../../../shared/stores/navigation.ts'
 import { isPresenting } from '../../../shared/stores/presenting.ts'
 import { useSettings } from '../../../shared/stores/settings.ts'
 import { useTerminals } from '../../../shared/stores/terminals.ts'
@@ -11,6 +12,7 @@ import { rowsIn, terminalHeight, type HeightInput } from './sizes.ts'
 /** The terminal's share of the window. All tabs and panes have one, so that switching between them moves nothing. */
 export const useTerminalRoom = defineStore('terminal-room', () => {
   const lesson = useLesson()
+  const navigation = useNavigation()
   const settings = useSettings()
   const terminals = useTerminals()
   const whenPointerRests = usePointerRest()
@@ -55,8 +57,9 @@ export const useTerminalRoom = defineStore('terminal-room', () => {
     windowWidth: computed(() => windowSize.value.width),
     /** The terminal stands beside the picture wherever both fit, by the user's choice or in a wide window. */
     prefersBeside: ref(false),
-    /** Makes room for an answer, or gives it back. Returns whether the terminal has to grow. */
+    /** Makes room for an answer, or gives it back. The editor keeps its room. Returns whether the terminal has to grow. */
     fit(answer: Omit<Answer, 'isDiscussed'>): boolean {
+      if (navigation.showsEditor) return false
       const usualRows = rowsIn(usualHeight.value, input.value)
       const rowsBefore = Math.max(wanted.rows, usualRows)
       want(claimAfter(wanted, { ...answer, isDiscussed: input.value.isTour }, usualRows))

@@ -36,6 +36,10 @@ export function useTurnToPicture(): void {
   const lastFault = (): string | undefined => commands.everything.find(({ origin }) => origin === 'fault')?.id
   watch([() => lesson.state?.pageIndex, lastFault], () => room.turnToPicture())
   watch(() => navigation.visits, followView)
+  watch(
+    () => navigation.showsEditor,
+    (showsEditor) => showsEditor && room.turnToPicture(),
+  )
   watch([() => subject.isOpen, () => navigation.filled], ([isOpen, filled], [wasOpen, wasFilled]) => {
     if ((isOpen && !wasOpen) || (filled && filled !== wasFilled)) followView()
   })
