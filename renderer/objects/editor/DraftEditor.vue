@@ -95,10 +95,15 @@ function edit(): void {
   void nextTick(() => editor.value?.focus())
 }
 
+function leaveReview(): void {
+  failure.value = ''
+  edit()
+}
+
 /** Returns to the text, and shows each error on its line. */
 async function showErrors(sent: string, failures: readonly Failure[]): Promise<void> {
   // A review can be refused while the user works elsewhere, because it follows the live objects.
-  if (root.value?.contains(document.activeElement)) edit()
+  if (document.activeElement === document.body || root.value?.contains(document.activeElement)) edit()
   else review.close()
   const question = { text: sent, namespace: namespace.value, base: base.value }
   const placed = await Promise.all(failures.map(({ error, object }) => placeError(question, error, object)))
@@ -173,9 +178,8 @@ async function discard(): Promise<void> {
     return toasts.failure('The draft was not discarded', error)
   }
   setDraft(props.source)
-  failure.value = ''
   ownRefusals.value = []
-  edit()
+  leaveReview()
   emit('discarded')
 }
 
@@ -186,7 +190,7 @@ defineExpose({ edit, review: openReview })
 </script>
 
 <template>
-  <div ref="root" class="draft-editor" @keydown.esc="changes && ($event.stopPropagation(), edit())">
+  <div ref="root" class="draft-editor" @keydown.esc="changes && ($event.stopPropagation(), leaveReview())">
     <YamlEditor
       v-show="!changes"
       ref="editor"
@@ -212,7 +216,7 @@ defineExpose({ edit, review: openReview })
     <div class="foot">
       <CommandHint v-if="canApply && shownCommand" class="command" :command="shownCommand" />
       <div v-if="changes" class="buttons">
-        <button class="button" @click="edit">Back to editing</button>
+        <button class="button" @click="leaveReview">Back to editing</button>
         <button v-focus class="button primary" :disabled="offline" @click="submit">
           {{ busy ? 'Applying…' : 'Apply' }}
         </button>
@@ -228,7 +232,6 @@ defineExpose({ edit, review: openReview })
         >
           {{ busy ? 'Checking…' : 'Review and apply' }}
         </button>
-        <slot name="actions" />
       </div>
     </div>
   </div>
