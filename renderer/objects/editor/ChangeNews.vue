@@ -17,4 +17,8 @@ p {
   color: var(--warning);
   font-size: var(--size-text);
 }
+/* The warning's colour has too little contrast on a name's background. */
+p :deep(.fact) {
+  color: var(--text);
+}
 </style>

@@ -123,7 +123,7 @@ export function describeOutsideChanges(
     sentences.push(`Applying also overwrites changes to ${counted(conflicts.length - conflictsMax, 'other field')}.`)
   if (!seen) {
     const creators = managedFieldsOf(live).flatMap(({ manager, subresource }) => (subresource ? [] : (manager ?? [])))
-    return [`${whoText(creators.slice(0, 1))} created this object meanwhile. Applying updates it.`, ...sentences]
+    return [`${whoText(creators.slice(0, 1))} created this object meanwhile.`, ...sentences]
   }
   if (seen.metadata.uid && seen.metadata.uid !== live.metadata.uid)
     return ['This object was deleted and created again meanwhile.', ...sentences]

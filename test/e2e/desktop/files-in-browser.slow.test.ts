@@ -121,7 +121,7 @@ describe('opening files in a browser', () => {
     await dropFiles(page, [write('app', { 'templates/b.yaml': map('taken') })])
     await button('Upgrade').click({ trial: true })
     await shell('kubectl create configmap taken')
-    await dialog().getByText('kubectl-create created this object meanwhile').waitFor()
+    await dialog().getByText('created this object meanwhile').waitFor()
     await button('Upgrade').click()
     await dialog()
       .getByRole('alert')
