@@ -8,7 +8,7 @@ const look = EditorView.theme({
   '&.cm-focused': { outline: 'none' },
   '.cm-scroller': { fontFamily: 'var(--face-facts)', lineHeight: '1.5' },
   '.cm-gutters': { backgroundColor: 'var(--depth-1)', color: 'var(--text-third)', border: 'none' },
-  '.cm-lineNumbers .cm-gutterElement': { padding: '0 8px 0 12px', minWidth: '24px' },
+  '.cm-lineNumbers .cm-gutterElement': { padding: '0 6px 0 16px', minWidth: '24px' },
   '.cm-activeLine': { backgroundColor: 'color-mix(in srgb, var(--depth-hover) 60%, transparent)' },
   '.cm-activeLineGutter': { backgroundColor: 'transparent' },
   '.cm-cursor': { borderLeftColor: 'var(--accent)' },

@@ -62,7 +62,7 @@ const look = EditorView.theme({
     content: '""',
     position: 'absolute',
     top: 'calc(0.75em - 5px)',
-    left: '2px',
+    left: '3px',
     width: '10px',
     height: '10px',
     background: 'currentColor',

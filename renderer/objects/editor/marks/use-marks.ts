@@ -1,6 +1,6 @@
 import type { Extension } from '@codemirror/state'
 import { EditorView, ViewPlugin } from '@codemirror/view'
-import { shallowRef, watch, type ShallowRef } from 'vue'
+import { nextTick, shallowRef, watch, type ShallowRef } from 'vue'
 import type { ManifestMistake } from '../../../../preload/contract/manifest-check.ts'
 import { call } from '../../../shared/bridge/bridge.ts'
 import { useLab } from '../../../shared/stores/lab.ts'
@@ -48,9 +48,26 @@ export function useMarks(view: Readonly<ShallowRef<EditorView | undefined>>, sou
     { flush: 'post' },
   )
 
+  // In a narrow editor the note takes its room from the text, and must not cover the line that it explains.
+  watch(
+    () => current.value?.text,
+    async () => {
+      const shown = view.value!
+      if (!shown.hasFocus || !showsCursor(shown)) return
+      await nextTick()
+      if (!showsCursor(shown)) shown.dispatch({ scrollIntoView: true })
+    },
+  )
+
   const listener = EditorView.updateListener.of(({ state }) => {
     all.value = shownMarks(state)
     current.value = currentMark(state)
   })
   return { extension: [underlines, checker, listener], all, current }
+}
+
+function showsCursor(view: EditorView): boolean {
+  const { top, bottom } = view.lineBlockAt(view.state.selection.main.head)
+  const { scrollTop, clientHeight } = view.scrollDOM
+  return top >= scrollTop && bottom <= scrollTop + clientHeight
 }
