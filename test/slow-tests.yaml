@@ -131,7 +131,7 @@ main/experiments/replay: e2e/branches/{branch-*,trailing-*} e2e/traffic/replay-p
 
 main/explain/application: simulation/application simulation/objects/namespace-connections e2e/window/application*
 main/explain/diagnosis: simulation/diagnosis simulation/{pod-states,kubelet/start-faults,traffic/traffic-problems}
-main/explain/hints: simulation/hints e2e/terminal/hints e2e/lessons/own-mistakes
+main/explain/hints: simulation/{hints,manifest-check} e2e/terminal/hints e2e/lessons/own-mistakes
 main/explain/objects: simulation/objects simulation/diagnosis/reachability-answers e2e/objects/{answers,inspector}
 main/explain/observer: >
   simulation/dashboards simulation/diagnosis/{component-health,hand-built-health,calls,shares}

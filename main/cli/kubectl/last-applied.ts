@@ -1,4 +1,5 @@
 import type { KubeObject } from '../../api/machinery/object.ts'
+import { isObject, type JsonObject } from '../../api/machinery/json-value.ts'
 import { goJson } from '../../api/machinery/go-text.ts'
 import { compactJson } from './printing/go-json.ts'
 import { metadataMap } from './metadata-maps.ts'
@@ -38,4 +39,19 @@ export function withStructConfiguration<T extends KubeObject>(object: T, ordered
 /** Sets the last-applied annotation if --save-config is given, or if the object already has one. */
 export function saveConfiguration<T extends KubeObject>(object: T, save: boolean): T {
   return save || object.metadata?.annotations?.[lastAppliedAnnotation] !== undefined ? withLastApplied(object) : object
+}
+
+/** Reads the configuration that was last applied to a live object. It is empty if there was none. */
+export function lastApplied(live: KubeObject): JsonObject {
+  const text = live.metadata?.annotations?.[lastAppliedAnnotation]
+  return (text ? JSON.parse(text) : {}) as JsonObject
+}
+
+/** A null in a manifest deletes a field, so nulls are dropped when creating an object. */
+export function withoutNulls(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withoutNulls)
+  if (!isObject(value)) return value
+  return Object.fromEntries(
+    Object.entries(value).flatMap(([key, inner]) => (inner === null ? [] : [[key, withoutNulls(inner)]])),
+  )
 }

@@ -2,6 +2,7 @@ import type { Pod } from '../../api/generated/types.ts'
 import type { Kind } from '../../api/kinds/kind.ts'
 import type { GroupKind, ServedObjects } from '../../api/kinds/object-cache.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
+import { defaultRelease, type Release } from '../../api/machinery/releases.ts'
 import type { CacheChange } from '../../control-plane/apiserver/storage/cache-change.ts'
 import { cacheKey } from '../../control-plane/apiserver/storage/keys.ts'
 import type { CacheEvent, WatchCache } from '../../control-plane/apiserver/storage/watch-cache.ts'
@@ -15,6 +16,7 @@ export class ClusterObjects implements ServedObjects {
   readonly #caches = new Map<string, Map<string, WatchCache>>()
   readonly #kinds: Kind[] = []
   readonly #formerPods = new Map<string, Pod>()
+  #release = defaultRelease
 
   constructor(kernel: Kernel) {
     kernel.trace.on<CacheChange>('cache-change', (_, { kind, cache, event }) => {
@@ -22,8 +24,14 @@ export class ClusterObjects implements ServedObjects {
       if (!byGroup) this.#caches.set(kind.kind, (byGroup = new Map<string, WatchCache>()))
       if (!byGroup.has(kind.group)) this.#kinds.push(kind)
       byGroup.set(kind.group, cache)
+      if (kind.kind === 'Namespace' && kind.group === '') this.#release = kind.release ?? defaultRelease
       if (event && kind.kind === 'Pod' && kind.group === '') this.#podChanged(event)
     })
+  }
+
+  /** The release of the API server that was last heard from. `kinds` does not follow an upgrade. */
+  get release(): Release {
+    return this.#release
   }
 
   get<T extends KubeObject>(kind: GroupKind, namespace: string | undefined, name: string): T | undefined {

@@ -8,5 +8,5 @@ export function clusterStateOf(cluster: HintedCluster, snapshot: Snapshot): Clus
     address: spec.address,
     isControlPlane: spec.role === 'control-plane',
   }))
-  return new ClusterState(snapshot, cluster.load.objects.kinds(), machines, cluster.options.spec.clusterDomain)
+  return new ClusterState(snapshot, cluster.load.objects.release, machines, cluster.options.spec.clusterDomain)
 }

@@ -7,6 +7,7 @@ import { watchLines, type CommandRun, type LineReport } from '../../node-command
 import type { Kernel } from '../../kernel/kernel.ts'
 import type { Endpoint } from '../../kernel/network/connection.ts'
 import type { ServedObjects } from '../../api/kinds/object-cache.ts'
+import type { Release } from '../../api/machinery/releases.ts'
 import type { KnownSecrets } from '../observer/feeds/known-secrets.ts'
 import type { Assumed } from '../../node/runtime/placeholder-assumptions.ts'
 import type { RefusedSession } from '../../node/runtime/refusals/refused-session.ts'
@@ -24,7 +25,7 @@ interface HintedNode {
 export interface HintedCluster {
   readonly kernel: Kernel
   readonly nodes: ReadonlyMap<string, HintedNode>
-  readonly load: { readonly objects: ServedObjects }
+  readonly load: { readonly objects: ServedObjects & { readonly release: Release } }
   readonly options: { readonly spec: { readonly clusterDomain: string }; readonly warn?: (message: string) => void }
   readonly server: Endpoint
   readonly observer: { readonly secrets: KnownSecrets }

@@ -2,10 +2,10 @@ import { definitionOf, hasGoType } from '../../common/built-in-schema.ts'
 import { objectKeyOf } from '../../../api/machinery/component-record.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { StatusError } from '../../../api/machinery/status-error.ts'
-import { isObject, type JsonObject } from '../../../api/machinery/json-value.ts'
+import type { JsonObject } from '../../../api/machinery/json-value.ts'
 import { CliError, throwCollected, usageError } from '../../common/cli-error.ts'
 import type { Command, CommandContext } from '../command.ts'
-import { lastAppliedAnnotation, withLastApplied } from '../last-applied.ts'
+import { lastApplied, lastAppliedAnnotation, withLastApplied, withoutNulls } from '../last-applied.ts'
 import { asStruct, compactJson, sorted } from '../printing/go-json.ts'
 import { objectFormats, objectOutputFlags, objectPrinter, operationPrinter } from '../printing/output.ts'
 import { createObject, deleteObject, patchObject, type PatchKind } from '../resources/objects.ts'
@@ -297,21 +297,11 @@ async function applyClientSide(
   }
 }
 
-/** A null in a manifest deletes a field, so nulls are dropped when creating an object. */
-function withoutNulls(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(withoutNulls)
-  if (!isObject(value)) return value
-  return Object.fromEntries(
-    Object.entries(value).flatMap(([key, inner]) => (inner === null ? [] : [[key, withoutNulls(inner)]])),
-  )
-}
-
 /** For --overwrite=false: rejects a patch that touches fields changed since the last apply. */
 async function checkNoConflict(info: Info, current: KubeObject, patch: JsonObject): Promise<void> {
   const definition = definitionOf(current.apiVersion ?? '', current.kind ?? '')!
-  const text = current.metadata?.annotations?.[lastAppliedAnnotation]
   const live = current as unknown as JsonObject
-  const original = (text ? JSON.parse(text) : {}) as JsonObject
+  const original = lastApplied(current)
   const { changesSinceApply } = await import('../../../api/machinery/strategic-merge-diff.ts')
   const drift = changesSinceApply(original, live, definition)
   if (!patchesConflict(patch, drift, definition)) return
@@ -333,8 +323,7 @@ export async function threeWayPatch(
   modified: KubeObject,
   check?: (patch: JsonObject) => Promise<void>,
 ): Promise<{ kind: PatchKind; patch: JsonObject }> {
-  const text = current.metadata?.annotations?.[lastAppliedAnnotation]
-  const original = (text ? JSON.parse(text) : {}) as JsonObject
+  const original = lastApplied(current)
   const [from, to] = [current as unknown as JsonObject, modified as unknown as JsonObject]
   const definition = definitionOf(modified.apiVersion ?? '', modified.kind ?? '')
   if (definition) {

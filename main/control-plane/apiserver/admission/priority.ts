@@ -1,4 +1,4 @@
-import type { Pod, PriorityClass } from '../../../api/generated/types.ts'
+import type { Pod, PodSpec, PriorityClass } from '../../../api/generated/types.ts'
 import { defaultPriorityClass } from '../../../api/kinds/core/pod/admission-defaults.ts'
 import { systemPriorityClasses } from '../../../api/kinds/scheduling/priority-class.ts'
 import type { WatchCache } from '../storage/watch-cache.ts'
@@ -29,13 +29,7 @@ export function priorityAdmission(classes: WatchCache): AdmissionPlugin {
       if (attributes.kind.plural !== 'pods') return
       const { spec } = attributes.object as Pod
       if (!spec) return
-      if (attributes.operation === 'UPDATE') {
-        const old = (attributes.oldObject as Pod).spec
-        if (spec.priority === undefined && old?.priority !== undefined) spec.priority = old.priority
-        if (spec.preemptionPolicy === undefined && old?.preemptionPolicy !== undefined)
-          spec.preemptionPolicy = old.preemptionPolicy
-        return
-      }
+      if (attributes.operation === 'UPDATE') return keepPriority(spec, (attributes.oldObject as Pod).spec)
       let priority = 0
       let policy = 'PreemptLowerPriority'
       if (!spec.priorityClassName) {
@@ -73,6 +67,13 @@ export function priorityAdmission(classes: WatchCache): AdmissionPlugin {
       spec.preemptionPolicy = policy
     },
   }
+}
+
+/** Restores what an update of a pod has left out. */
+export function keepPriority(spec: PodSpec, old: PodSpec | undefined): void {
+  if (spec.priority === undefined && old?.priority !== undefined) spec.priority = old.priority
+  if (spec.preemptionPolicy === undefined && old?.preemptionPolicy !== undefined)
+    spec.preemptionPolicy = old.preemptionPolicy
 }
 
 function defaultClass(classes: WatchCache): PriorityClass | undefined {

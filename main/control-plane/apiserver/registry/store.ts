@@ -2,7 +2,6 @@ import { noteSentFields } from './sent-fields.ts'
 import { quote } from '../../../api/machinery/go-text.ts'
 import type { ObjectChange } from '../../../api/contracts/object-change.ts'
 import type { Kind, Strategy, StrategyContext } from '../../../api/kinds/kind.ts'
-import { dropDisabledFields } from '../../../api/machinery/disabled-fields.ts'
 import { decodedEqual, jsonEqual } from '../../../api/machinery/equality.ts'
 import type { FieldError } from '../../../api/machinery/field-error.ts'
 import { fieldInvalid } from '../../../api/machinery/field-error.ts'
@@ -44,6 +43,7 @@ import { exceededLimit } from '../storage/object-limit.ts'
 import { largeIntegerErrors } from './large-integers.ts'
 import { noteText, type Note } from '../../../kernel/not-simulated.ts'
 import { withPrivilegedPolicy } from '../../../api/kinds/core/container/privileged-policy.ts'
+import { prepareCreate, prepareUpdate } from './preparation.ts'
 import { newErrors, roundAmounts, type Precedent } from './ratcheting.ts'
 import { reportRefusal } from './report-refusal.ts'
 import { withRejectedWrite } from './rejected-write.ts'
@@ -223,11 +223,7 @@ export class Store {
     const finish = hooks?.beginCreate && (await hooks.beginCreate(object, options.dryRun))
     let written = false
     try {
-      if (strategy.disabledFields) dropDisabledFields(object, undefined, strategy.disabledFields, this.kind.release)
-      strategy.prepareForCreate?.(object, strategyContext)
-      // As upstream, kinds that do not track a generation keep the client's value.
-      if (strategy.generationOf) metadata.generation = 1
-      else if (!metadata.generation) delete metadata.generation
+      prepareCreate(object, strategy, this.kind.release, strategyContext)
       const errors = strategy.anyMetadata ? [] : validateMetadata(metadata, this.kind.namespaced, strategy, object)
       if (strategy.validate)
         errors.push(...this.#validate(context, object, undefined, () => strategy.validate!(object)))
@@ -359,10 +355,7 @@ export class Store {
     let written = false
     try {
       metadata.resourceVersion = String(current.modRevision)
-      metadata.generation = old.metadata.generation
-      if (strategy.disabledFields) dropDisabledFields(object, old, strategy.disabledFields, this.kind.release)
-      endpoint.prepareForUpdate?.(object, old, strategyContext)
-      restoreSystemFields(object, old)
+      prepareUpdate(object, old, strategy, this.kind.release, strategyContext, endpoint)
       // selfLink is cleared on storage.
       if (!options.dryRun) delete object.metadata.selfLink
       // Built-in kinds treat an empty list as absent. For custom resources the difference may matter.
@@ -755,16 +748,6 @@ const suffixLength = 5
 
 function generatedName(base: string, context: StrategyContext): string {
   return base.slice(0, nameLengthMax - suffixLength) + context.suffix(suffixLength)
-}
-
-/** Restores the system-managed metadata, which no update can change. */
-function restoreSystemFields({ metadata }: KubeObject, { metadata: old }: KubeObject): void {
-  metadata.uid ||= old.uid
-  metadata.creationTimestamp = old.creationTimestamp
-  metadata.namespace ??= old.namespace
-  if (old.deletionTimestamp) metadata.deletionTimestamp = old.deletionTimestamp
-  if (old.deletionGracePeriodSeconds !== undefined)
-    metadata.deletionGracePeriodSeconds ??= old.deletionGracePeriodSeconds
 }
 
 function checkPreconditions(

@@ -151,7 +151,7 @@ export function matchedKind(
   rules: readonly Rule[] | undefined,
   matchPolicy: string | undefined,
   subject: Subject,
-  equivalents: Equivalents,
+  equivalents: Pick<Equivalents, 'of'>,
 ): Kind | undefined {
   if (!rules) return undefined
   for (const rule of rules) if (ruleMatches(rule, subject, subject.kind)) return subject.kind

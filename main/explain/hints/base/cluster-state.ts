@@ -1,7 +1,7 @@
 import type { CustomResourceDefinition, Pod } from '../../../api/generated/types.ts'
 import type { Kind } from '../../../api/kinds/kind.ts'
 import { kindsOf } from '../../../api/kinds/registry.ts'
-import { defaultRelease, type Release } from '../../../api/machinery/releases.ts'
+import type { Release } from '../../../api/machinery/releases.ts'
 import { mustSchemaOf } from '../../../api/machinery/schema.ts'
 import type { ApiResource } from '../../../cli/common/connection/mapper.ts'
 import type { Snapshot } from '../../diagnosis/snapshot.ts'
@@ -10,6 +10,8 @@ import { builtInShape, customShape, type Shape } from './shape.ts'
 export interface DiscoveredResource extends ApiResource {
   /** Undefined for a custom resource. */
   readonly builtIn?: Kind
+  /** Set for a custom resource. */
+  readonly definition?: CustomResourceDefinition
   shape(): Shape
 }
 
@@ -27,11 +29,11 @@ export class ClusterState {
   readonly release: Release
   #resources: readonly DiscoveredResource[] | undefined
 
-  constructor(snapshot: Snapshot, served: readonly Kind[], machines: readonly MachineFacts[], domain: string) {
+  constructor(snapshot: Snapshot, release: Release, machines: readonly MachineFacts[], domain: string) {
     this.snapshot = snapshot
     this.machines = machines
     this.domain = domain
-    this.release = served.find(({ release }) => release)?.release ?? defaultRelease
+    this.release = release
   }
 
   /** In the order of discovery. */
@@ -96,7 +98,8 @@ function builtInResource(kind: Kind, release: Release): DiscoveredResource {
   }
 }
 
-export function customResources({ spec }: CustomResourceDefinition): DiscoveredResource[] {
+export function customResources(definition: CustomResourceDefinition): DiscoveredResource[] {
+  const { spec } = definition
   const { kind, plural, singular = '', shortNames = [], categories = [] } = spec.names
   return spec.versions
     .filter(({ served }) => served)
@@ -105,6 +108,7 @@ export function customResources({ spec }: CustomResourceDefinition): DiscoveredR
       namespaced: spec.scope === 'Namespaced',
       verbs: ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'update', 'watch'],
       subresources: Object.keys(subresources ?? {}),
+      definition,
       shape: () => customShape(schema?.openAPIV3Schema),
     }))
 }

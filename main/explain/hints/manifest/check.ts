@@ -8,6 +8,7 @@ import { documentsOf, manifestBytesMax, yamlSeparator } from './manifests.ts'
 import type { Mistake } from './mistake.ts'
 import { limitedSearch, mistakesIn, syntaxMistake, type Examination } from './mistakes.ts'
 import { RepairedDocument } from './repairs.ts'
+import { invalidMistakes } from './validate.ts'
 
 type Question = ManifestCalls['manifest.check']['argument']
 
@@ -72,11 +73,15 @@ function* yamlMistakes(cluster: ClusterState, text: string): Generator<ManifestM
 function* manifestMistakes(cluster: ClusterState, question: Question): Generator<ManifestMistake> {
   const base = documentsOf(cluster, '-', question.base ?? '').flatMap(objectsIn)
   const search = limitedSearch()
+  const sending = { namespace: question.namespace, base }
   const others: Document[] = []
   for (const document of documentsOf(cluster, '-', question.text)) {
     const copy = new RepairedDocument(document)
-    yield* mistakesBehind(copy, (current, isNew) => mistakesIn(current, { cluster, search, base, isNew }))
+    const isRead = yield* mistakesBehind(copy, (current, isNew) =>
+      mistakesIn(current, { cluster, search, base, isNew }),
+    )
     for (const object of objectsIn(copy.current)) {
+      if (isRead) for (const each of invalidMistakes(cluster, object, sending, others)) yield inOriginal(copy, each)
       others.push(object)
     }
   }

@@ -2,7 +2,7 @@
 import type { LabelSelector, PodSpec } from '../../../api/generated/types.ts'
 import { jsonEqual } from '../../../api/machinery/equality.ts'
 import type { FieldError } from '../../../api/machinery/field-error.ts'
-import { isObject } from '../../../api/machinery/json-value.ts'
+import { isObject, setOwn } from '../../../api/machinery/json-value.ts'
 import { nearestNames } from '../../../api/machinery/nearest-name.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { proseList } from '../../../api/machinery/prose-list.ts'
@@ -11,7 +11,7 @@ import { code, didYouMean, listOf, only, plain } from '../base/advice.ts'
 import type { ClusterState, DiscoveredResource } from '../base/cluster-state.ts'
 import { changeAtSource } from '../base/owners.ts'
 import { anyShape, type Shape } from '../base/shape.ts'
-import { validationErrors } from '../base/validation.ts'
+import { servedKind, validate, validationErrors } from '../base/validation.ts'
 import { celMistake } from './cel.ts'
 
 export interface InvalidField {
@@ -21,6 +21,8 @@ export interface InvalidField {
   readonly isImmutable?: boolean
   /** A value, and the one that was probably meant. */
   readonly typo?: readonly [from: string, to: string] | undefined
+  /** The value is a number that was written as a string. */
+  readonly isQuoted?: boolean
 }
 
 interface Workload {
@@ -30,10 +32,13 @@ interface Workload {
   }
 }
 
-const stepsOf = (field: string): string[] => field.match(/(?<=\[)[^\]]+|[^.[\]]+/g) ?? []
-const childOf = (value: unknown, step: string): unknown =>
+export const stepsOf = (field: string): string[] => field.match(/(?<=\[)[^\]]+|[^.[\]]+/g) ?? []
+export const childOf = (value: unknown, step: string): unknown =>
   typeof value === 'object' && value !== null ? (value as Record<string, unknown>)[step] : undefined
-const valueAt = (object: unknown, field: string): unknown => stepsOf(field).reduce(childOf, object)
+export const valueAt = (object: unknown, field: string): unknown => stepsOf(field).reduce(childOf, object)
+/** Writes a field's path so that `stepsOf` can read it. */
+export const fieldBelow = (field: string, step: string, isIndex = false): string =>
+  isIndex || step.includes('.') ? `${field}[${step}]` : field ? `${field}.${step}` : step
 const pairs = (labels: object | undefined): string =>
   Object.entries(labels ?? {})
     .map((pair) => pair.join('='))
@@ -48,7 +53,9 @@ function withField(object: KubeObject, field: string, value: unknown): KubeObjec
   const steps = stepsOf(field)
   const copy = structuredClone(object)
   const parent = steps.slice(0, -1).reduce(childOf, copy)
-  if (isObject(parent)) Object.assign(parent, { [steps.at(-1) ?? '']: value })
+  const key = steps.at(-1) ?? ''
+  if (isObject(parent) && value === undefined) delete parent[key]
+  else if (isObject(parent)) setOwn(parent, key, value)
   return copy
 }
 
@@ -57,48 +64,54 @@ function shapeAt(shape: Shape, step: string): Shape {
   return (shape.is === 'object' && shape.fields.get(step)?.()) || anyShape
 }
 
-/** Finds the deepest field under `field` that holds the first difference. Skips the fields that `isFree` accepts. */
-function firstChange(
+/** Finds the deepest fields under `field` that differ. Skips the fields that `isFree` accepts. */
+function* changes(
   before: unknown,
   after: unknown,
   field: string,
   isFree: (field: string) => boolean,
-): string | undefined {
-  if (jsonEqual(before ?? null, after ?? null) || isFree(field)) return undefined
+): Generator<string, undefined> {
+  if (jsonEqual(before ?? null, after ?? null) || isFree(field)) return
   const isList = Array.isArray(before) && Array.isArray(after) && before.length === after.length
-  if (!isList && !(isObject(before) && isObject(after))) return field
-  for (const key of new Set([...Object.keys(after as object), ...Object.keys(before as object)])) {
-    const found = firstChange(
-      childOf(before, key),
-      childOf(after, key),
-      isList ? `${field}[${key}]` : `${field}.${key}`,
-      isFree,
-    )
-    if (found) return found
-  }
-  return undefined
+  if (!isList && !(isObject(before) && isObject(after))) return void (yield field)
+  // A list item with another name is another item, whatever else differs.
+  if (field.endsWith(']') && childOf(before, 'name') !== childOf(after, 'name')) return void (yield `${field}.name`)
+  for (const key of new Set([...Object.keys(after as object), ...Object.keys(before as object)]))
+    yield* changes(childOf(before, key), childOf(after, key), fieldBelow(field, key, isList), isFree)
 }
 
-function immutable(
-  cluster: ClusterState,
+/** Finds the changed fields behind an error that only an update has. It may name a whole `spec`. */
+export function immutableFields(
   resource: DiscoveredResource,
   object: KubeObject,
   old: KubeObject,
   error: FieldError,
-): InvalidField {
+  countMax: number,
+): string[] {
   const isAllowedAlone = (field: string): boolean =>
     isObject(stepsOf(field).slice(0, -1).reduce(childOf, old)) &&
     validationErrors(resource, withField(old, field, valueAt(object, field)), old).length === 0
   const root =
     valueAt(old, error.field) === undefined && valueAt(object, error.field) === undefined ? 'spec' : error.field
-  const field = firstChange(valueAt(old, root), valueAt(object, root), root, isAllowedAlone) ?? error.field
-  const before = valueAt(old, field)
-  const isShown = before !== undefined && typeof before !== 'object' && resource.kind !== 'Secret'
-  const remedy = changeAtSource(cluster, old) ?? `Keep the old value, or create a new ${plain(resource.kind)}`
-  const after = valueAt(object, field)
+  const fields: string[] = []
+  for (const field of changes(valueAt(old, root), valueAt(object, root), root, isAllowedAlone))
+    if (fields.push(field) === countMax) break
+  return fields
+}
+
+export function immutableText(
+  cluster: ClusterState,
+  { kind }: DiscoveredResource,
+  object: KubeObject,
+  old: KubeObject,
+  field: string,
+  replacement = `create a new ${plain(kind)}`,
+): string {
+  const [before, after] = [valueAt(old, field), valueAt(object, field)]
+  const isShown = before !== undefined && typeof before !== 'object' && kind !== 'Secret'
+  const remedy = changeAtSource(cluster, old) ?? `Keep the old value, or ${replacement}`
   const values = isShown && after !== undefined ? ` from ${shown(before)} to ${shown(after)}` : ''
-  const text = `${code(field)} cannot be changed${values} after ${plain(resource.kind)} ${code(old.metadata.name)} has been created. ${remedy}`
-  return { field, text, isImmutable: true }
+  return `${code(field)} cannot be changed${values} after ${plain(kind)} ${code(old.metadata.name)} has been created. ${remedy}`
 }
 
 /** Admission adds the volume for the ServiceAccount's token. */
@@ -132,12 +145,14 @@ function validName(
   field: string,
   typed: string,
 ): InvalidField | undefined {
+  const kind = servedKind(resource)
+  if (!kind) return undefined
   const plainName = typed.toLowerCase().replace(/[_ ]/g, '-')
   const name = [plainName, plainName.replaceAll('.', '-')].find(
     (each) =>
       each !== typed &&
       /^[a-z\d](?:[a-z\d.-]*[a-z\d])?$/.test(each) &&
-      !validationErrors(resource, withField(object, field, each)).some((error) => error.field === field),
+      !validate(kind, withField(object, field, each)).errors.some((error) => error.field === field),
   )
   if (name === undefined) return undefined
   const faults = nameFaults.filter(([pattern]) => pattern.test(typed) && !pattern.test(name)).map(([, noun]) => noun)
@@ -147,6 +162,92 @@ function validName(
 
 const cronFields = 'Write the minute first, and then the hour, the day of the month, the month and the day of the week'
 
+const detailLengthMax = 240
+const ruleSubject = /^\S* in body |^a (?:lowercase RFC 1123 \w+|DNS-1035 label|valid [a-z ]+?) (?=must )/
+const fieldLengthMax = 100
+
+/** Keeps the end of a long path, as in a CustomResourceDefinition's schema. */
+const shownField = (field: string): string =>
+  code(field.length > fieldLengthMax ? `…${field.slice(-fieldLengthMax / 2).replace(/^[^.]*\./, '')}` : field)
+
+/** Finds the values that an error lists as the only ones allowed. */
+function supportedValues({ detail }: FieldError): string[] | undefined {
+  const list = /^(?:supported|valid) values: (".*")$/.exec(detail)?.[1]
+  return list?.slice(1, -1).split('", "')
+}
+
+/** Words an error's detail as a sentence, without the examples, patterns and dumps that upstream adds. */
+function ruleText(error: FieldError): string {
+  const values = supportedValues(error)?.filter((each) => each !== '')
+  if (values) return `It must be ${listOf(values, 'or', 8)}`
+  const detail = error.detail.replace(ruleSubject, '')
+  if (detail.startsWith("should match '"))
+    return `It does not have the form that its CustomResourceDefinition requires. ${code('kubectl explain')} describes the field`
+  const whole = detail.replace(/,? \(?(?:e\.g\.|regex used for validation).*|\n.*/s, '').replace(/[.:]$/, '')
+  const rule = plain(whole.replaceAll('`', "'").slice(0, detailLengthMax)) + (whole.length > detailLengthMax ? '…' : '')
+  return rule && (/^(?:must|may|should|cannot) /.test(rule) ? `It ${rule}` : serverSays(rule))
+}
+
+/** Says what is wrong with a field that holds `stored`. */
+function faultText({ kind, builtIn }: DiscoveredResource, { type, badValue }: FieldError, stored: unknown): string {
+  if (type === 'FieldValueTooLong' || type === 'FieldValueTooMany') return 'is too long'
+  if (type === 'FieldValueForbidden') return 'is not allowed here'
+  const isScalar = typeof badValue === 'string' || typeof badValue === 'number'
+  // The error of a custom resource's CEL rule has the value's type in place of the value.
+  if (!isScalar || kind === 'Secret' || (!builtIn && stored !== badValue)) return 'is not valid'
+  if (typeof stored === 'object') return badValue === '' ? 'is not valid' : `cannot have ${shown(badValue)}`
+  return badValue === '' ? 'cannot be empty' : `cannot be ${shown(badValue)}`
+}
+
+/** Explains one error that the object would also have if it were new. The text calls the error's field `field`. */
+export function explainError(
+  resource: DiscoveredResource,
+  object: KubeObject,
+  error: FieldError,
+  field = error.field,
+): InvalidField {
+  const { type, badValue, detail } = error
+  const related = mismatch(object as Workload, error) ?? celMistake(field, badValue, detail)
+  if (related) return { field, text: related }
+  const subject = field === '' ? `this ${plain(resource.kind)}` : shownField(field)
+  if (typeof badValue === 'string' && /^\d+$/.test(badValue) && detail.startsWith('must contain at least one letter'))
+    return { field, text: `${subject} is in quotes, so it is read as a port's name. Remove the quotes`, isQuoted: true }
+  const shape = stepsOf(field).reduce(shapeAt, resource.shape())
+  const values = supportedValues(error) ?? (shape.is === 'scalar' ? shape.values : undefined)
+  const meant = values && typeof badValue === 'string' ? only(nearestNames(badValue, values)) : undefined
+  if (meant)
+    return {
+      field,
+      text: `${subject} cannot be ${shown(badValue)}. ${didYouMean(meant)}`,
+      typo: [String(badValue), meant],
+    }
+  const rule = ruleText(error)
+  const why = rule && `. ${rule}`
+  const stored = valueAt(object, field)
+  if (type === 'FieldValueRequired' && rule && isObject(stored) && Object.keys(stored).length > 0)
+    return { field, text: `${subject} is incomplete${why}` }
+  if (type === 'FieldValueRequired') return { field, text: `${subject} is required${why || '. Add it'}` }
+  if (type === 'FieldValueDuplicate') {
+    const repeated = typeof badValue === 'object' ? 'an earlier entry' : shown(badValue)
+    return { field, text: `${subject} repeats ${repeated}, which must be unique. Change or remove one of the two` }
+  }
+  const renamed =
+    /(?:^|\.)name$/.test(error.field) &&
+    typeof badValue === 'string' &&
+    validName(resource, object, error.field, badValue)
+  if (renamed) return renamed
+  const isCron = field === 'spec.schedule' && resource.kind === 'CronJob' && !detail.includes('TZ')
+  return { field, text: `${subject} ${faultText(resource, error, stored)}${why}${isCron ? `. ${cronFields}` : ''}` }
+}
+
+/** Tells the errors that only an update has: what is valid in a new object, and invalid in an update, cannot change. */
+export function updateOnlyTest(asNew: readonly FieldError[]): (error: FieldError) => boolean {
+  const keyOf = ({ field, type }: FieldError): string => `${type} ${field}`
+  const known = new Set(asNew.map(keyOf))
+  return (error) => !known.has(keyOf(error))
+}
+
+/** Explains the main error of a refused write. */
 export function invalidField(
   cluster: ClusterState,
   resource: DiscoveredResource,
@@ -154,40 +255,8 @@ export function invalidField(
 ): InvalidField | undefined {
   const [error] = errors
   if (!error || !object) return undefined
-  const { field, type, badValue, detail } = error
-  if (old && resource.builtIn) {
-    // What is valid in a new object, and invalid in an update, is a field that cannot change.
-    const asNew = validationErrors(resource, object)
-    const change = errors.find((each) => !asNew.some((other) => other.field === each.field && other.type === each.type))
-    if (change) return immutable(cluster, resource, object, old, change)
-  }
-  const related = mismatch(object as Workload, error) ?? celMistake(field, badValue, detail)
-  if (related) return { field, text: related }
-  const shape = stepsOf(field).reduce(shapeAt, resource.shape())
-  const values = shape.is === 'scalar' ? shape.values : undefined
-  const meant = values && typeof badValue === 'string' ? only(nearestNames(badValue, values)) : undefined
-  if (meant)
-    return {
-      field,
-      text: `${code(field)} cannot be ${shown(badValue)}. ${didYouMean(meant)}`,
-      typo: [String(badValue), meant],
-    }
-  const rule = plain(detail.replace(/ \(e\.g\..*|\n.*/s, '')).replace(/\.$/, '')
-  const why = rule && `. ${/^(?:must|may|should|cannot) /.test(rule) ? `It ${rule}` : serverSays(rule)}`
-  if (type === 'FieldValueRequired') return { field, text: `${code(field)} is required${why || '. Add it'}` }
-  if (type === 'FieldValueDuplicate')
-    return {
-      field,
-      text: `${code(field)} repeats ${shown(badValue)}, which must be unique. Change or remove one of the two`,
-    }
-  const renamed =
-    /(?:^|\.)name$/.test(field) && typeof badValue === 'string' && validName(resource, object, field, badValue)
-  if (renamed) return renamed
-  const isShown =
-    (typeof badValue === 'string' || typeof badValue === 'number') && badValue !== '' && resource.kind !== 'Secret'
-  const form = field === 'spec.schedule' && resource.kind === 'CronJob' ? `. ${cronFields}` : ''
-  return {
-    field,
-    text: `${code(field)} ${isShown ? `cannot be ${shown(badValue)}` : 'is not valid'}${why}${form}`,
-  }
+  const change = old && resource.builtIn && errors.find(updateOnlyTest(validationErrors(resource, object)))
+  if (!change) return explainError(resource, object, error)
+  const field = immutableFields(resource, object, old, change, 1)[0] ?? change.field
+  return { field, text: immutableText(cluster, resource, object, old, field), isImmutable: true }
 }

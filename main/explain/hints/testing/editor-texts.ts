@@ -1,5 +1,4 @@
 import type { ManifestFix } from '../../../../preload/contract/manifest-check.ts'
-import { kindsOf } from '../../../api/kinds/registry.ts'
 import { defaultRelease, type Release } from '../../../api/machinery/releases.ts'
 import { Snapshot } from '../../diagnosis/snapshot.ts'
 import { ClusterState } from '../base/cluster-state.ts'
@@ -10,7 +9,7 @@ export function emptyCluster(release: Release = defaultRelease): ClusterState {
     () => [],
     () => 0,
   )
-  return new ClusterState(snapshot, kindsOf(release), [], 'cluster.local')
+  return new ClusterState(snapshot, release, [], 'cluster.local')
 }
 
 export const fixed = (text: string, { edits }: ManifestFix): string =>
