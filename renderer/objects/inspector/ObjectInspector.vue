@@ -302,7 +302,7 @@ h1 {
   }
   .parts.yaml > .object-lead {
     align-content: start;
-    width: 300px;
+    width: 330px;
     max-height: none;
     border-top: 0;
     border-left: 1px solid var(--hairline);
