@@ -7,6 +7,7 @@ import { fixturePlan } from '../../../main/lab/lessons/exam/testing/fixtures.ts'
 import { runInPalette } from '../branches/branch-story.ts'
 import { expectAccessible } from '../support/accessibility.ts'
 import { hasDesktop } from '../support/desktop-app.ts'
+import { fileList } from '../support/frame.ts'
 import {
   app,
   bringBackNewest,
@@ -152,13 +153,14 @@ describe.runIf(hasDesktop)(
       await go('editor')
       await button('New manifest', drafts()).click()
       await app.page.locator('.cm-content').fill('# my draft')
-      const name = await drafts().locator('[aria-current=true]').getAttribute('title')
+      const name = await (await fileList(app.page)).locator('[aria-current=true]').getAttribute('title')
       const draft = (): Locator => drafts().getByTitle(name!)
       await tryWholly({
-        reach: () =>
-          draft()
-            .click()
-            .then(() => button('Discard…', app.page.getByRole('main'))),
+        async reach() {
+          await fileList(app.page)
+          await draft().click()
+          return button('Discard…', app.page.getByRole('main'))
+        },
         title: 'Discard the draft?',
         action: 'Discard',
         hasWork: () => go('editor').then(() => draft().isVisible()),

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { button, runInPalette, typeCommand } from '../branches/branch-story.ts'
 import { hasDesktop, launchApp } from '../support/desktop-app.ts'
-import { shownSide } from '../support/frame.ts'
+import { fileList, shownSide } from '../support/frame.ts'
 
 const flags = ['--lab', 'own', '--nodes', '0']
 
@@ -9,6 +9,7 @@ test.runIf(hasDesktop)('closing the window keeps the drafts and the branch', { t
   const app = await launchApp(flags, { screen: '1000x700' })
   onTestFinished(async () => void (await app.stop()))
   const openEditor = () => app.page.evaluate(() => (location.hash = '#/editor'))
+  const drafts = async () => (await fileList(app.page)).getByRole('region', { name: 'Drafts' })
   const old = { type: 'new', lab: '', name: 'From 0.11.0', base: '', text: '# old draft' }
   await app.page.evaluate(
     (draft) => localStorage.setItem(`orrery.draft.new::${draft.name}`, JSON.stringify(draft)),
@@ -26,7 +27,7 @@ test.runIf(hasDesktop)('closing the window keeps the drafts and the branch', { t
   await button(app.page, 'Discard…').dblclick()
   await button(app.page, 'Discard').click()
   await button(app.page, 'Undo').click()
-  await button(app.page.getByRole('region', { name: 'Drafts' }), 'New manifest').click()
+  await button(await drafts(), 'New manifest').click()
   await app.page.locator('.cm-content').fill('# my last words')
   await app.closeWindow()
   expect(await app.exited).toBe(0)
@@ -38,7 +39,7 @@ test.runIf(hasDesktop)('closing the window keeps the drafts and the branch', { t
     [old.name, old.text],
     ['New manifest', '# my last words'],
   ]) {
-    await button(app.page.getByRole('region', { name: 'Drafts' }), name!).click()
+    await button(await drafts(), name!).click()
     await app.page.locator('.cm-content', { hasText: text! }).waitFor()
   }
   expect(await app.page.evaluate(() => Object.keys(localStorage).join())).not.toContain('draft')

@@ -41,3 +41,12 @@ export const shownSide = (page: Page, name: 'Branch' | 'Original'): Locator =>
 
 export const chooseForBranch = (page: Page, item: string): Promise<void> =>
   chooseFromMenu(page, 'Compare, keep or discard', item)
+
+/** Returns the Editor's list of files, which a narrow view folds away while a document is open. */
+export async function fileList(page: Page): Promise<Locator> {
+  const folded = page.getByRole('main').getByRole('button', { name: 'Files', exact: true, expanded: false })
+  const list = page.getByRole('navigation', { name: 'Files and drafts' })
+  await folded.or(list).first().waitFor()
+  if (await folded.isVisible()) await folded.click()
+  return list
+}
