@@ -1,10 +1,10 @@
 /**
  * Checks of the baseline Pod Security Standard, which prevents known privilege escalations. Messages match upstream's.
  */
-import type { LifecycleHandler, Probe, SELinuxOptions, SecurityContext } from '../../../../api/generated/types.ts'
+import type { PodSpec, SELinuxOptions, SecurityContext } from '../../../../api/generated/types.ts'
 import { quote } from '../../../../api/machinery/go-text.ts'
-import { containersOf, containersText, plural, quoted, settersText, sorted } from './pod-check.ts'
-import type { AnyContainer, CheckedPod, PodCheck, Violation } from './pod-check.ts'
+import { containerPath, containersOf, containersText, contextFields, itemFields, plural, quoted, settersText, sorted } from './pod-check.ts'
+import type { AnyContainer, CheckedPod, OffendingField, PodCheck, Violation } from './pod-check.ts'
 
 const appArmorPrefix = 'container.apparmor.security.beta.kubernetes.io/'
 const seccompPod = 'seccomp.security.alpha.kubernetes.io/pod'
@@ -45,6 +45,15 @@ const sysctls32 = new Set([...sysctls29, 'net.ipv4.tcp_rmem', 'net.ipv4.tcp_wmem
 const sysctls37 = new Set([...sysctls32, 'net.ipv4.tcp_slow_start_after_idle', 'net.ipv4.tcp_notsent_lowat'])
 
 const contextOf = (container: AnyContainer): SecurityContext => container.securityContext ?? {}
+const annotationField = (key: string): OffendingField => ({ path: `metadata.annotations[${key}]` })
+
+/** Names the capabilities that the containers add, and that are not allowed. */
+export function capabilityFields(spec: PodSpec, isAllowed: (name: string) => boolean): OffendingField[] {
+  return containersOf(spec).flatMap((container) => {
+    const path = `${containerPath(spec, container)}.securityContext.capabilities.add`
+    return itemFields(path, contextOf(container).capabilities?.add, (name) => !isAllowed(name))
+  })
+}
 
 export const baselineChecks: readonly PodCheck[] = [
   { id: 'appArmorProfile', level: 'baseline', since: [[0, appArmorProfile]] },
@@ -116,6 +125,10 @@ function appArmorProfile({ spec, annotations }: CheckedPod): Violation | undefin
   return {
     reason: plural(values.length, 'forbidden AppArmor profile'),
     detail: `${setters.join(' and ')} must not set AppArmor profile type to ${quoted(values)}`,
+    fields: [
+      ...contextFields(spec, isBad(podType), bad, 'appArmorProfile.type', 'RuntimeDefault'),
+      ...wrong.map(([key]) => annotationField(key)),
+    ],
   }
 }
 
@@ -127,6 +140,7 @@ function addedCapabilities({ spec }: CheckedPod): Violation | undefined {
   return {
     reason: 'non-default capabilities',
     detail: `${containersText(bad)} must not include ${quoted(sorted(bad.flatMap(addedBy)))} in securityContext.capabilities.add`,
+ fields: capabilityFields(spec, (name) => defaultCapabilities.has(name)),
   }
 }
 
@@ -134,14 +148,14 @@ function hostNamespaces({ spec }: CheckedPod): Violation | undefined {
   const shared = (['hostNetwork', 'hostPID', 'hostIPC'] as const).filter((field) => spec[field])
   return shared.length === 0
     ? undefined
-    : { reason: 'host namespaces', detail: shared.map((field) => `${field}=true`).join(', ') }
+    : { reason: 'host namespaces', detail: shared.map((field) => `${field}=true`).join(', '), fields: shared.map((field) => ({ path: `spec.${field}` })) }
 }
 
 function hostPathVolumes({ spec }: CheckedPod): Violation | undefined {
   const bad = (spec.volumes ?? []).filter(({ hostPath }) => hostPath)
   return bad.length === 0
     ? undefined
-    : { reason: 'hostPath volumes', detail: `${plural(bad.length, 'volume')} ${quoted(bad.map(({ name }) => name))}` }
+    : { reason: 'hostPath volumes', detail: `${plural(bad.length, 'volume')} ${quoted(bad.map(({ name }) => name))}`, fields: itemFields('spec.volumes', spec.volumes, (volume) => bad.includes(volume), '.hostPath') }
 }
 
 function hostPorts({ spec }: CheckedPod): Violation | undefined {
@@ -153,27 +167,32 @@ function hostPorts({ spec }: CheckedPod): Violation | undefined {
   return {
     reason: 'hostPort',
     detail: `${containersText(bad)} ${plural(bad.length, 'uses', 'use')} ${plural(ports.length, 'hostPort')} ${ports.join(', ')}`,
+ fields: bad.flatMap((each) => itemFields(`${containerPath(spec, each)}.ports`, each.ports, ({ hostPort }) => hostPort, '.hostPort')),
   }
 }
 
 function probedHosts({ spec }: CheckedPod): Violation | undefined {
-  const hostsOf = (handler: Probe | LifecycleHandler | undefined): string[] =>
-    [handler?.httpGet?.host, handler?.tcpSocket?.host].filter((host): host is string => Boolean(host))
-  const allHostsOf = (container: AnyContainer): string[] =>
-    [
-      container.livenessProbe,
-      container.readinessProbe,
-      container.startupProbe,
-      container.lifecycle?.postStart,
-      container.lifecycle?.preStop,
-    ].flatMap(hostsOf)
-  const bad = containersOf(spec).filter((container) => allHostsOf(container).length > 0)
+  const hostsOf = (container: AnyContainer): { readonly host: string; readonly path: string }[] =>
+    Object.entries({
+      livenessProbe: container.livenessProbe,
+      readinessProbe: container.readinessProbe,
+      startupProbe: container.startupProbe,
+      'lifecycle.postStart': container.lifecycle?.postStart,
+      'lifecycle.preStop': container.lifecycle?.preStop,
+    }).flatMap(([field, handler]) =>
+      (['httpGet', 'tcpSocket'] as const).flatMap((action) => {
+        const host = handler?.[action]?.host
+        return host ? { host, path: `${containerPath(spec, container)}.${field}.${action}.host` } : []
+      }),
+    )
+  const bad = containersOf(spec).filter((container) => hostsOf(container).length > 0)
   if (bad.length === 0) return undefined
   const names = sorted(bad.map(({ name }) => name))
-  const hosts = sorted(bad.flatMap(allHostsOf))
+  const hosts = sorted(bad.flatMap(hostsOf).map(({ host }) => host))
   return {
     reason: 'probe or lifecycle host',
     detail: `${plural(names.length, 'container')} ${quoted(names)} ${plural(names.length, 'uses', 'use')} ${plural(hosts.length, 'probe or lifecycle host')} ${quoted(hosts)}`,
+ fields: bad.flatMap(hostsOf).map(({ path }) => ({ path })),
   }
 }
 
@@ -181,7 +200,7 @@ function privilegedContainers({ spec }: CheckedPod): Violation | undefined {
   const bad = containersOf(spec).filter((container) => contextOf(container).privileged)
   return bad.length === 0
     ? undefined
-    : { reason: 'privileged', detail: `${containersText(bad)} must not set securityContext.privileged=true` }
+    : { reason: 'privileged', detail: `${containersText(bad)} must not set securityContext.privileged=true`, fields: contextFields(spec, false, bad, 'privileged') }
 }
 
 export function procMounts({ spec }: CheckedPod): Violation | undefined {
@@ -191,6 +210,7 @@ export function procMounts({ spec }: CheckedPod): Violation | undefined {
     : {
         reason: 'procMount',
         detail: `${containersText(bad)} must not set securityContext.procMount to ${quoted(sorted(bad.map((container) => contextOf(container).procMount!)))}`,
+ fields: contextFields(spec, false, bad, 'procMount'),
       }
 }
 
@@ -211,6 +231,7 @@ function seLinuxOptions(allowed: ReadonlySet<string>): (pod: CheckedPod) => Viol
     return {
       reason: 'seLinuxOptions',
       detail: `${settersText(isBad(ofPod), bad)} set forbidden securityContext.seLinuxOptions: ${wrong.join('; ')}`,
+ fields: contextFields(spec, isBad(ofPod), bad, 'seLinuxOptions'),
     }
   }
 }
@@ -219,14 +240,11 @@ function seccompAnnotations({ spec, annotations }: CheckedPod): Violation | unde
   const keys = [seccompPod, ...containersOf(spec).map(({ name }) => seccompContainerPrefix + name)]
   const isGood = (value: string): boolean =>
     value === 'runtime/default' || value === 'docker/default' || value.startsWith('localhost/')
-  const bad = sorted(
-    keys.flatMap((key) =>
-      annotations[key] === undefined || isGood(annotations[key]) ? [] : [`${key}=${quote(annotations[key])}`],
-    ),
-  )
+  const badKeys = keys.filter((key) => annotations[key] !== undefined && !isGood(annotations[key]))
+  const bad = sorted(badKeys.map((key) => `${key}=${quote(annotations[key]!)}`))
   return bad.length === 0
     ? undefined
-    : { reason: 'seccompProfile', detail: `forbidden ${plural(bad.length, 'annotation')} ${bad.join(', ')}` }
+    : { reason: 'seccompProfile', detail: `forbidden ${plural(bad.length, 'annotation')} ${bad.join(', ')}`, fields: badKeys.map(annotationField) }
 }
 
 const isBadSeccomp = (type: string | undefined): boolean =>
@@ -243,6 +261,7 @@ export function seccompProfiles({ spec }: CheckedPod): Violation | undefined {
   return {
     reason: 'seccompProfile',
     detail: `${settersText(isBadSeccomp(ofPod), bad)} must not set securityContext.seccompProfile.type to ${quoted(types)}`,
+ fields: contextFields(spec, isBadSeccomp(ofPod), bad, 'seccompProfile.type', 'RuntimeDefault'),
   }
 }
 
@@ -251,7 +270,7 @@ function unsafeSysctls(allowed: ReadonlySet<string>): (pod: CheckedPod) => Viola
     const bad = (spec.securityContext?.sysctls ?? []).filter(({ name }) => !allowed.has(name))
     return bad.length === 0
       ? undefined
-      : { reason: 'forbidden sysctls', detail: bad.map(({ name }) => name).join(', ') }
+      : { reason: 'forbidden sysctls', detail: bad.map(({ name }) => name).join(', '), fields: itemFields('spec.securityContext.sysctls', spec.securityContext?.sysctls, (each) => bad.includes(each)) }
   }
 }
 
@@ -262,6 +281,7 @@ function windowsHostProcess({ spec }: CheckedPod): Violation | undefined {
     ? {
         reason: 'hostProcess',
         detail: `${settersText(byPod, bad)} must not set securityContext.windowsOptions.hostProcess=true`,
+ fields: contextFields(spec, byPod, bad, 'windowsOptions.hostProcess'),
       }
     : undefined
 }

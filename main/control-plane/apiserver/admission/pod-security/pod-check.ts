@@ -12,6 +12,15 @@ export interface CheckedPod {
 export interface Violation {
   readonly reason: string
   readonly detail: string
+  /** Only hints read them. */
+  readonly fields: readonly OffendingField[]
+}
+
+export interface OffendingField {
+  /** From the pod's root, such as `spec.containers[1].securityContext.privileged`. */
+  readonly path: string
+  /** The value that the field must have, as YAML. Without it, the field must be removed. */
+  readonly needs?: string | undefined
 }
 
 /** One of the Pod Security Standards' controls. */
@@ -33,6 +42,36 @@ export function containersOf({
   ephemeralContainers = [],
 }: PodSpec): AnyContainer[] {
   return [...initContainers, ...containers, ...ephemeralContainers]
+}
+
+/** Returns a container's path from the pod's root. */
+export function containerPath(spec: PodSpec, container: AnyContainer): string {
+  const lists = ['containers', 'initContainers', 'ephemeralContainers'] as const
+  const indexIn = (list: readonly AnyContainer[] = []): number => list.indexOf(container)
+  const list = lists.find((each) => indexIn(spec[each]) >= 0) ?? 'containers'
+  return `spec.${list}[${indexIn(spec[list])}]`
+}
+
+/** Names a field of `securityContext` in each of the containers, and in the pod if `byPod` is set. */
+export function contextFields(
+  spec: PodSpec,
+  byPod: boolean,
+  containers: readonly AnyContainer[],
+  field: string,
+  needs?: string,
+): OffendingField[] {
+  const owners = [...(byPod ? ['spec'] : []), ...containers.map((each) => containerPath(spec, each))]
+  return owners.map((owner) => ({ path: `${owner}.securityContext.${field}`, needs }))
+}
+
+/** Names the items of a list for which `isBad` holds. `field` is a path inside the item. */
+export function itemFields<T>(
+  path: string,
+  items: readonly T[] | undefined,
+  isBad: (item: T) => unknown,
+  field = '',
+): OffendingField[] {
+  return (items ?? []).flatMap((item, index) => (isBad(item) ? { path: `${path}[${index}]${field}` } : []))
 }
 
 export function checkedOf({

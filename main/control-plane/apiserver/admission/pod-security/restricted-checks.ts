@@ -1,7 +1,7 @@
 /** Checks of the restricted Pod Security Standard. Messages match upstream's. */
 import type { Volume } from '../../../../api/generated/types.ts'
-import { procMounts, seccompProfiles } from './baseline-checks.ts'
-import { containersOf, containersText, plural, quoted, settersText, sorted } from './pod-check.ts'
+import { capabilityFields, procMounts, seccompProfiles } from './baseline-checks.ts'
+import { containersOf, containersText, contextFields, itemFields, plural, quoted, settersText, sorted } from './pod-check.ts'
 import type { AnyContainer, CheckedPod, PodCheck, Violation } from './pod-check.ts'
 
 type Check = (pod: CheckedPod) => Violation | undefined
@@ -70,14 +70,16 @@ function privilegeEscalation({ spec }: CheckedPod): Violation | undefined {
     : {
         reason: 'allowPrivilegeEscalation != false',
         detail: `${containersText(bad)} must set securityContext.allowPrivilegeEscalation=false`,
+ fields: contextFields(spec, false, bad, 'allowPrivilegeEscalation', 'false'),
       }
 }
 
 function capabilities({ spec }: CheckedPod): Violation | undefined {
   const containers = containersOf(spec)
   const keepingSome = containers.filter(({ securityContext }) => !securityContext?.capabilities?.drop?.includes('ALL'))
+  const mayAdd = (name: string): boolean => name === 'NET_BIND_SERVICE'
   const addedBy = ({ securityContext }: AnyContainer): string[] =>
-    (securityContext?.capabilities?.add ?? []).filter((name) => name !== 'NET_BIND_SERVICE')
+    (securityContext?.capabilities?.add ?? []).filter((name) => !mayAdd(name))
   const adding = containers.filter((container) => addedBy(container).length > 0)
   const wrong = [
     ...(keepingSome.length > 0
@@ -89,7 +91,9 @@ function capabilities({ spec }: CheckedPod): Violation | undefined {
         ]
       : []),
   ]
-  return wrong.length === 0 ? undefined : { reason: 'unrestricted capabilities', detail: wrong.join('; ') }
+  if (wrong.length === 0) return undefined
+  const fields = [...contextFields(spec, false, keepingSome, 'capabilities.drop', '[ALL]'), ...capabilityFields(spec, mayAdd)]
+  return { reason: 'unrestricted capabilities', detail: wrong.join('; '), fields }
 }
 
 const goodVolumes = [
@@ -131,10 +135,12 @@ const badVolumes = [
 function volumeTypes({ spec }: CheckedPod): Violation | undefined {
   const bad = (spec.volumes ?? []).filter((volume) => !goodVolumes.some((type) => volume[type]))
   if (bad.length === 0) return undefined
-  const types = sorted(bad.map((volume: Volume) => badVolumes.find((type) => volume[type]) ?? 'unknown'))
+  const typeOf = (volume: Volume): string => badVolumes.find((type) => volume[type]) ?? 'unknown'
+  const types = sorted(bad.map(typeOf))
   return {
     reason: 'restricted volume types',
     detail: `${plural(bad.length, 'volume')} ${quoted(bad.map(({ name }) => name))} ${plural(bad.length, 'uses', 'use')} ${plural(types.length, 'restricted volume type')} ${quoted(types)}`,
+ fields: bad.flatMap((volume) => itemFields('spec.volumes', spec.volumes, (each) => each === volume, `.${typeOf(volume)}`)),
   }
 }
 
@@ -144,20 +150,20 @@ function runAsNonRoot({ spec }: CheckedPod): Violation | undefined {
   const asRoot = containers.filter(({ securityContext }) => securityContext?.runAsNonRoot === false)
   const reason = 'runAsNonRoot != true'
   if (ofPod === false || asRoot.length > 0)
-    return { reason, detail: `${settersText(ofPod === false, asRoot)} must not set securityContext.runAsNonRoot=false` }
+    return { reason, detail: `${settersText(ofPod === false, asRoot)} must not set securityContext.runAsNonRoot=false`, fields: contextFields(spec, ofPod === false, asRoot, 'runAsNonRoot', 'true') }
   const unset = ofPod
     ? []
     : containers.filter(({ securityContext }) => (securityContext?.runAsNonRoot ?? undefined) === undefined)
   return unset.length === 0
     ? undefined
-    : { reason, detail: `pod or ${containersText(unset)} must set securityContext.runAsNonRoot=true` }
+    : { reason, detail: `pod or ${containersText(unset)} must set securityContext.runAsNonRoot=true`, fields: contextFields(spec, false, unset, 'runAsNonRoot', 'true') }
 }
 
 function runAsUser({ spec }: CheckedPod): Violation | undefined {
   const byPod = spec.securityContext?.runAsUser === 0
   const bad = containersOf(spec).filter(({ securityContext }) => securityContext?.runAsUser === 0)
   return byPod || bad.length > 0
-    ? { reason: 'runAsUser=0', detail: `${settersText(byPod, bad)} must not set runAsUser=0` }
+    ? { reason: 'runAsUser=0', detail: `${settersText(byPod, bad)} must not set runAsUser=0`, fields: contextFields(spec, byPod, bad, 'runAsUser') }
     : undefined
 }
 
@@ -171,5 +177,6 @@ function seccompRequired(pod: CheckedPod): Violation | undefined {
     : {
         reason: 'seccompProfile',
         detail: `pod or ${containersText(unset)} must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost"`,
+ fields: contextFields(pod.spec, false, unset, 'seccompProfile.type', 'RuntimeDefault'),
       }
 }
