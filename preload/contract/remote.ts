@@ -64,7 +64,14 @@ export const realClusterPrefix = 'context/'
 /** The streams that a real cluster answers in the lab's place. */
 export const realClusterStreams = ['api.watch', 'api.stream', 'time.state', 'cards.state', 'lesson.state'] as const
 
-const served: ReadonlySet<string> = new Set([...clusterlessServices, ...realClusterStreams, 'api.request', 'lab.state'])
+const served: ReadonlySet<string> = new Set([
+  ...clusterlessServices,
+  ...realClusterStreams,
+  'api.request',
+  'lab.state',
+  'manifest.check',
+  'manifest.placeRefusal',
+])
 
 /** Any other service needs a simulated lab. The pattern matches the services that the app itself answers. */
 export function isServedOnRealCluster(service: string): boolean {

@@ -557,6 +557,7 @@ export const layers: readonly Layer[] = [
       'main/experiments/rehearsal/input',
       'main/experiments/rehearsal/report',
       'main/experiments/replay/recording.ts',
+      'main/explain/hints/manifest/real-cluster.ts',
       'main/explain/search',
       'main/node-commands/kubeadm/certificates.ts',
       'main/lab',

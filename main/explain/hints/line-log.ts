@@ -119,7 +119,9 @@ export function logLines(
     kernel.trace.on<RunStart>('run-start', (_, event) => {
       if (event.run.argv.includes('port-forward')) keep(forwards, event)
     }),
-    kernel.trace.on<ClientRefusal>('client-refusal', (_, event) => keep(refusals, event)),
+    kernel.trace.on<ClientRefusal>('client-refusal', (_, event) => {
+      if (event.session) keep(refusals, event)
+    }),
     kernel.trace.on<ClientWrite>('client-write', (_, event) => keep(writes, event)),
     kernel.trace.on<RefusedSession>('refused-session', (_, event) => keep(refusedSessions, event)),
     kernel.trace.on<Assumed>('assumed', (span, { record }) => {

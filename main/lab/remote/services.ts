@@ -14,6 +14,7 @@ import type { Lab } from '../lifecycle/lab.ts'
 import { LabUsageError } from '../errors/usage-error.ts'
 import type { Connection } from './client/connection.ts'
 import type { RemoteCluster } from './client/remote-cluster.ts'
+import { realManifestCalls } from './manifests.ts'
 
 export interface SimulationServices {
   readonly calls: Omit<
@@ -134,7 +135,10 @@ export function withRemoteClusters(
   return {
     services: {
       calls: {
-        ...routed(lab.calls, (cluster) => ({ 'api.request': (request) => cluster.request(request) })),
+        ...routed(lab.calls, (cluster) => ({
+          'api.request': (request) => cluster.request(request),
+          ...realManifestCalls(cluster),
+        })),
         ...wrap(calls, (name, values) =>
           Promise.resolve()
             .then(() => (calls as Handlers)[name]!(...values))

@@ -183,9 +183,9 @@ export function openRequest(
       })
       state.audit?.panicked(error instanceof Error ? error.message : String(error))
     }
-    const { session } = record
-    if (session && !state.done) {
-      const refusal: ClientRefusal = { name: 'client-refusal', session, info, record, error }
+    const { session = '' } = record
+    if ((session || entry.byUser) && !state.done) {
+      const refusal: ClientRefusal = { name: 'client-refusal', session, auditId: entry.auditId, info, record, error }
       process.kernel.trace.emit(0, refusal)
     }
     respondError(request, error, errorForm(exchange, info), state.isAuthorizing ? noSniffHeaders : undefined)

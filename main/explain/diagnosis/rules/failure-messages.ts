@@ -92,7 +92,7 @@ const missingAtAdmission = [
   ['RuntimeClass', /RuntimeClass "(.+?)" not found/],
 ] as const
 
-function refusal(text: string): Typed.AdmissionRefusal {
+export function admissionRefusalIn(text: string): Typed.AdmissionRefusal {
   // A webhook or a policy may say anything, so these come first.
   const [, denying, failing] = /admission webhook "(.+?)" denied|failed calling webhook "(.+?)"/.exec(text) ?? []
   if (denying) return { reason: 'webhook-denied', webhook: denying }
@@ -268,7 +268,7 @@ const eventLagMs = 600_000
 const readers: { readonly [S in Typed.Stage]: Reader<Typed.Failures[S]> } = {
   admission: {
     find: (subject) => inCondition(subject.object, 'ReplicaFailure', 'True') ?? event(subject, /^FailedCreate$/),
-    parse: ({ text }) => ({ ...refusal(text), refused: firstMatch(refusedKinds, text) ?? 'Pod' }),
+    parse: ({ text }) => ({ ...admissionRefusalIn(text), refused: firstMatch(refusedKinds, text) ?? 'Pod' }),
   },
   scheduling: {
     find: ({ object }) => inCondition(object, 'PodScheduled', 'False'),
@@ -362,9 +362,40 @@ export const backendErrorIn = (message = ''): 'untrusted' | 'no-path' | 'webhook
     message,
   )
 
+/** Reads the words of a webhook or policy, without those that the API server puts before them. */
+export const denialReasonIn = (message = ''): string => message.split(/denied (?:the )?request: /)[1] ?? ''
+
+/** Reads the request that an authorizer did not allow. */
+export function deniedAccessIn(
+  message: string,
+): { user: string; verb: string; resource: string; namespace: string } | undefined {
+  const pattern = /User "(.+?)" cannot (\w+) resource "(.+?)" in API group ".*?" (?:in the namespace "(.+?)")?/
+  const [, user, verb = '', resource = '', namespace = ''] = pattern.exec(message) ?? []
+  return user ? { user, verb, resource, namespace } : undefined
+}
+
+/** Reads the rule in a Status' cause, such as `Invalid value: {…}: field is immutable`, without the label and value. */
+export function causeDetailIn(message: string): { readonly detail: string; readonly isImmutable: boolean } {
+  const hasValue = /^(?:Invalid value|Unsupported value|Duplicate value|Not found|Too many): /.test(message)
+  const hasLabel = hasValue || /^(?:Required value|Forbidden|Too long|Too short|Internal error)(?:: |$)/.test(message)
+  // A value is a Go or JSON literal, so it ends at the first colon outside of its quotes and brackets.
+  let [colons, depth, start] = [Number(hasLabel) + Number(hasValue), 0, 0]
+  for (const { 0: token, index } of message.matchAll(/"(?:\\.|[^"\\])*"|[[\]{}()]|: /g)) {
+    if (colons === 0) break
+    if ('[{('.includes(token)) depth++
+    else if (']})'.includes(token)) depth--
+    else if (token === ': ' && depth === 0) [colons, start] = [colons - 1, index + token.length]
+  }
+  const detail = colons === 0 ? message.slice(start) : ''
+  return { detail, isImmutable: /immutable|may not change|updates to .* are forbidden|cannot change/.test(detail) }
+}
+
+/** Reads whether a Service was refused because another has its node port or cluster IP. */
+export const isAllocatedIn = (message = ''): boolean => /provided (?:port|IP) is already allocated/.test(message)
+
 /** Reads the message of a webhook or policy, and whether it shows that the webhook or policy itself is broken. */
 export function denialIn(subject: FailureSubject): { message: string; flaw: 'no-params' | 'broken' | undefined } {
-  const message = readers.admission.find(subject)?.text.split(/denied (?:the )?request: /)[1] ?? ''
+  const message = denialReasonIn(readers.admission.find(subject)?.text)
   const flaws: Patterns<'no-params' | 'broken'> = [
     [/no params found/, 'no-params'],
     [/resulted in error|compilation|failed to configure/, 'broken'],

@@ -12,6 +12,7 @@ import { code, didYouMean, listOf, only, plain, state, type Advice } from '../ba
 import { nearPath } from '../base/missing-file.ts'
 import { controlPlaneOf, isOnControlPlane, type Scene } from '../base/scene.ts'
 import { useOf, withFlag } from '../../../api/machinery/flags/reading.ts'
+import { notAllowedText } from '../manifest/refusal-texts.ts'
 import { inNamespace } from './namespaces.ts'
 import { globalValues, type KubectlRun } from './run.ts'
 import { configOf } from './trial.ts'
@@ -118,14 +119,13 @@ export function forbidden(run: KubectlRun, { record }: ClientRefusal): Advice | 
   const { cluster } = run
   const request = record.attributes
   if (!request) return undefined
-  const { user, verb, resource, subresource, namespace, isResource, path } = request
+  const { user, namespace } = request
   const bindings = [...cluster.snapshot.list('RoleBinding'), ...cluster.snapshot.list('ClusterRoleBinding')]
   const grants = new Grants(
     bindings,
     (home, name) => cluster.snapshot.get(home ? 'Role' : 'ClusterRole', name, home)?.rules,
   )
-  const what = isResource ? [resource, subresource].filter(Boolean).join('/') : path
-  const problem = `${code(user.name)} is not allowed to ${plain(verb)} ${code(what)} ${namespace ? `in namespace ${code(namespace)}` : 'across the cluster'}`
+  const problem = notAllowedText(user.name, request)
   const homes = [...grants.of(user)].filter(
     (grant) => grant.namespace && grants.allowingRule(grant, { ...request, namespace: grant.namespace }),
   )

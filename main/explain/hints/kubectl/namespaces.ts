@@ -2,6 +2,7 @@ import { nearestNames } from '../../../api/machinery/nearest-name.ts'
 import { code, didYouMean, only, state, syntax, withArticle, type Advice } from '../base/advice.ts'
 import type { DiscoveredResource } from '../base/cluster-state.ts'
 import { atField } from '../manifest/manifests.ts'
+import { createNamespaceText } from '../manifest/refusal-texts.ts'
 import type { SyntaxRepairs } from '../syntax/diagnosis.ts'
 import { useOf, withFlag } from '../../../api/machinery/flags/reading.ts'
 import { hasFlag, type KubectlRun } from './run.ts'
@@ -36,7 +37,7 @@ export function missingNamespace(run: KubectlRun, namespace: string): SyntaxRepa
   const near = run.isDestructive ? [] : nearestNames(namespace, all)
   const isCreating = ['apply', 'create', 'run'].includes(run.verb)
   const otherwise = isCreating
-    ? `Create it first with ${code(`kubectl create namespace ${namespace}`)}`
+    ? createNamespaceText(namespace)
     : `Run ${code('kubectl get namespaces')} to see which ones exist`
   const remedy = near.length > 0 ? didYouMean(...near) : otherwise
   const manifest = run.manifests.find(({ entries }) =>

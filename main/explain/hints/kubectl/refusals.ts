@@ -10,12 +10,13 @@ import { code, plain, state, syntax, type Advice } from '../base/advice.ts'
 import { replacements } from '../base/choices.ts'
 import type { DiscoveredResource } from '../base/cluster-state.ts'
 import { entryNear } from '../manifest/document.ts'
-import { invalidField, serverSays } from '../manifest/invalid.ts'
+import { invalidField, serverSays, type InvalidField } from '../manifest/invalid.ts'
 import { layoutMistake } from '../manifest/layout.ts'
 import { atField, atLine, nameIn, type Manifest } from '../manifest/manifests.ts'
+import { admissionFields } from '../manifest/refusal-fields.ts'
+import { admissionText, allocatedField, terminatingText, type RefusedField } from '../manifest/refusal-texts.ts'
 import { withoutRepairs, type SyntaxRepairs } from '../syntax/diagnosis.ts'
 import { forbidden, unauthenticated } from './access.ts'
-import { admissionText } from './admission.ts'
 import { wrongSelector } from './empty.ts'
 import { missingObject } from './names.ts'
 import { missingNamespace, pathWithoutNamespace } from './namespaces.ts'
@@ -78,14 +79,17 @@ function invalid(run: KubectlRun, resource: DiscoveredResource, { error, info }:
     write && (unknownContainer(run, resource, write) ?? wrongResize(run, resource, write, info.subresource))
   if (ofContainers) return ofContainers
   const [cause] = error.status.details?.causes ?? []
+  const manifest = manifestFor(run, resource, error.status.details?.name ?? '')
   // Allocators, such as that of node ports, report a field without the object.
   const allocated = cause?.field
-    ? { field: cause.field, text: `${code(cause.field)} is not valid. ${serverSays(plain(cause.message ?? ''))}` }
+    ? ((manifest && allocatedField(run.cluster, cause, manifest.value)) ?? {
+        field: cause.field,
+        text: `${code(cause.field)} is not valid. ${serverSays(plain(cause.message ?? ''))}`,
+      })
     : undefined
-  const found = write ? invalidField(run.cluster, resource, write) : allocated
+  const found: InvalidField | undefined = write ? invalidField(run.cluster, resource, write) : allocated
   if (!found) return undefined
-  const { field, text, isImmutable, typo } = { isImmutable: false, typo: undefined, ...found }
-  const manifest = manifestFor(run, resource, error.status.details?.name ?? '')
+  const { field, text, isImmutable, typo } = found
   if (!manifest) {
     const repairs = typo ? replacements(run.argv, ...typo).map((argv) => syntax(capitalized(text), argv)) : []
     return { repairs: [repairs], otherwise: (isImmutable ? state : syntax)(capitalized(text)) }
@@ -115,21 +119,19 @@ export function refused(run: KubectlRun, refusal: Refusal): SyntaxRepairs | unde
   const namespace = resource.namespaced ? info.namespace : ''
   const name = info.name || (error.status.details?.name ?? '')
   const manifest = manifestFor(run, resource, name)
-  if (hasCause(error, 'NamespaceTerminating'))
-    return withoutRepairs(
-      state(
-        `Namespace ${code(namespace)} is being deleted, so nothing new can be created in it. Use another namespace`,
-      ),
-    )
+  if (hasCause(error, 'NamespaceTerminating')) return withoutRepairs(state(capitalized(terminatingText(namespace))))
   const admission = failureIn(error, 'admission')
-  const rule = admission && admissionText(cluster, namespace, admission)
+  const fields = admission && manifest ? admissionFields(cluster, namespace, admission, manifest.value) : []
+  const lineOf = ({ field }: RefusedField): number => (manifest && entryNear(manifest, field)?.line) ?? 0
+  const [first] = fields.toSorted((a, b) => lineOf(a) - lineOf(b))
+  // A hint has one line, so it names all of the failed Pod Security checks and of the quota's missing fields.
+  const isSummary = admission?.reason === 'pod-security' || admission?.reason === 'quota-unset'
+  const rule = (isSummary ? undefined : first?.text) ?? (admission && admissionText(cluster, namespace, admission))
   // A mistake in a patch may leave in place the very value that admission refuses.
   if (rule)
     return (
       wrongPatch(run, resource) ??
-      withoutRepairs(
-        manifest && rule.field ? atField(manifest, rule.field, rule.text, 'cluster') : state(capitalized(rule.text)),
-      )
+      withoutRepairs(manifest && first ? atField(manifest, first.field, rule, 'cluster') : state(capitalized(rule)))
     )
   switch (error.reason) {
     case 'NotFound':

@@ -3,7 +3,17 @@
  */
 import type { PodSpec, SELinuxOptions, SecurityContext } from '../../../../api/generated/types.ts'
 import { quote } from '../../../../api/machinery/go-text.ts'
-import { containerPath, containersOf, containersText, contextFields, itemFields, plural, quoted, settersText, sorted } from './pod-check.ts'
+import {
+  containerPath,
+  containersOf,
+  containersText,
+  contextFields,
+  itemFields,
+  plural,
+  quoted,
+  settersText,
+  sorted,
+} from './pod-check.ts'
 import type { AnyContainer, CheckedPod, OffendingField, PodCheck, Violation } from './pod-check.ts'
 
 const appArmorPrefix = 'container.apparmor.security.beta.kubernetes.io/'
@@ -140,7 +150,7 @@ function addedCapabilities({ spec }: CheckedPod): Violation | undefined {
   return {
     reason: 'non-default capabilities',
     detail: `${containersText(bad)} must not include ${quoted(sorted(bad.flatMap(addedBy)))} in securityContext.capabilities.add`,
- fields: capabilityFields(spec, (name) => defaultCapabilities.has(name)),
+    fields: capabilityFields(spec, (name) => defaultCapabilities.has(name)),
   }
 }
 
@@ -148,14 +158,22 @@ function hostNamespaces({ spec }: CheckedPod): Violation | undefined {
   const shared = (['hostNetwork', 'hostPID', 'hostIPC'] as const).filter((field) => spec[field])
   return shared.length === 0
     ? undefined
-    : { reason: 'host namespaces', detail: shared.map((field) => `${field}=true`).join(', '), fields: shared.map((field) => ({ path: `spec.${field}` })) }
+    : {
+        reason: 'host namespaces',
+        detail: shared.map((field) => `${field}=true`).join(', '),
+        fields: shared.map((field) => ({ path: `spec.${field}` })),
+      }
 }
 
 function hostPathVolumes({ spec }: CheckedPod): Violation | undefined {
   const bad = (spec.volumes ?? []).filter(({ hostPath }) => hostPath)
   return bad.length === 0
     ? undefined
-    : { reason: 'hostPath volumes', detail: `${plural(bad.length, 'volume')} ${quoted(bad.map(({ name }) => name))}`, fields: itemFields('spec.volumes', spec.volumes, (volume) => bad.includes(volume), '.hostPath') }
+    : {
+        reason: 'hostPath volumes',
+        detail: `${plural(bad.length, 'volume')} ${quoted(bad.map(({ name }) => name))}`,
+        fields: itemFields('spec.volumes', spec.volumes, (volume) => bad.includes(volume), '.hostPath'),
+      }
 }
 
 function hostPorts({ spec }: CheckedPod): Violation | undefined {
@@ -167,7 +185,9 @@ function hostPorts({ spec }: CheckedPod): Violation | undefined {
   return {
     reason: 'hostPort',
     detail: `${containersText(bad)} ${plural(bad.length, 'uses', 'use')} ${plural(ports.length, 'hostPort')} ${ports.join(', ')}`,
- fields: bad.flatMap((each) => itemFields(`${containerPath(spec, each)}.ports`, each.ports, ({ hostPort }) => hostPort, '.hostPort')),
+    fields: bad.flatMap((each) =>
+      itemFields(`${containerPath(spec, each)}.ports`, each.ports, ({ hostPort }) => hostPort, '.hostPort'),
+    ),
   }
 }
 
@@ -192,7 +212,7 @@ function probedHosts({ spec }: CheckedPod): Violation | undefined {
   return {
     reason: 'probe or lifecycle host',
     detail: `${plural(names.length, 'container')} ${quoted(names)} ${plural(names.length, 'uses', 'use')} ${plural(hosts.length, 'probe or lifecycle host')} ${quoted(hosts)}`,
- fields: bad.flatMap(hostsOf).map(({ path }) => ({ path })),
+    fields: bad.flatMap(hostsOf).map(({ path }) => ({ path })),
   }
 }
 
@@ -200,7 +220,11 @@ function privilegedContainers({ spec }: CheckedPod): Violation | undefined {
   const bad = containersOf(spec).filter((container) => contextOf(container).privileged)
   return bad.length === 0
     ? undefined
-    : { reason: 'privileged', detail: `${containersText(bad)} must not set securityContext.privileged=true`, fields: contextFields(spec, false, bad, 'privileged') }
+    : {
+        reason: 'privileged',
+        detail: `${containersText(bad)} must not set securityContext.privileged=true`,
+        fields: contextFields(spec, false, bad, 'privileged'),
+      }
 }
 
 export function procMounts({ spec }: CheckedPod): Violation | undefined {
@@ -210,7 +234,7 @@ export function procMounts({ spec }: CheckedPod): Violation | undefined {
     : {
         reason: 'procMount',
         detail: `${containersText(bad)} must not set securityContext.procMount to ${quoted(sorted(bad.map((container) => contextOf(container).procMount!)))}`,
- fields: contextFields(spec, false, bad, 'procMount'),
+        fields: contextFields(spec, false, bad, 'procMount'),
       }
 }
 
@@ -231,7 +255,7 @@ function seLinuxOptions(allowed: ReadonlySet<string>): (pod: CheckedPod) => Viol
     return {
       reason: 'seLinuxOptions',
       detail: `${settersText(isBad(ofPod), bad)} set forbidden securityContext.seLinuxOptions: ${wrong.join('; ')}`,
- fields: contextFields(spec, isBad(ofPod), bad, 'seLinuxOptions'),
+      fields: contextFields(spec, isBad(ofPod), bad, 'seLinuxOptions'),
     }
   }
 }
@@ -244,7 +268,11 @@ function seccompAnnotations({ spec, annotations }: CheckedPod): Violation | unde
   const bad = sorted(badKeys.map((key) => `${key}=${quote(annotations[key]!)}`))
   return bad.length === 0
     ? undefined
-    : { reason: 'seccompProfile', detail: `forbidden ${plural(bad.length, 'annotation')} ${bad.join(', ')}`, fields: badKeys.map(annotationField) }
+    : {
+        reason: 'seccompProfile',
+        detail: `forbidden ${plural(bad.length, 'annotation')} ${bad.join(', ')}`,
+        fields: badKeys.map(annotationField),
+      }
 }
 
 const isBadSeccomp = (type: string | undefined): boolean =>
@@ -261,7 +289,7 @@ export function seccompProfiles({ spec }: CheckedPod): Violation | undefined {
   return {
     reason: 'seccompProfile',
     detail: `${settersText(isBadSeccomp(ofPod), bad)} must not set securityContext.seccompProfile.type to ${quoted(types)}`,
- fields: contextFields(spec, isBadSeccomp(ofPod), bad, 'seccompProfile.type', 'RuntimeDefault'),
+    fields: contextFields(spec, isBadSeccomp(ofPod), bad, 'seccompProfile.type', 'RuntimeDefault'),
   }
 }
 
@@ -270,7 +298,13 @@ function unsafeSysctls(allowed: ReadonlySet<string>): (pod: CheckedPod) => Viola
     const bad = (spec.securityContext?.sysctls ?? []).filter(({ name }) => !allowed.has(name))
     return bad.length === 0
       ? undefined
-      : { reason: 'forbidden sysctls', detail: bad.map(({ name }) => name).join(', '), fields: itemFields('spec.securityContext.sysctls', spec.securityContext?.sysctls, (each) => bad.includes(each)) }
+      : {
+          reason: 'forbidden sysctls',
+          detail: bad.map(({ name }) => name).join(', '),
+          fields: itemFields('spec.securityContext.sysctls', spec.securityContext?.sysctls, (each) =>
+            bad.includes(each),
+          ),
+        }
   }
 }
 
@@ -281,7 +315,7 @@ function windowsHostProcess({ spec }: CheckedPod): Violation | undefined {
     ? {
         reason: 'hostProcess',
         detail: `${settersText(byPod, bad)} must not set securityContext.windowsOptions.hostProcess=true`,
- fields: contextFields(spec, byPod, bad, 'windowsOptions.hostProcess'),
+        fields: contextFields(spec, byPod, bad, 'windowsOptions.hostProcess'),
       }
     : undefined
 }

@@ -1,7 +1,16 @@
 /** Checks of the restricted Pod Security Standard. Messages match upstream's. */
 import type { Volume } from '../../../../api/generated/types.ts'
 import { capabilityFields, procMounts, seccompProfiles } from './baseline-checks.ts'
-import { containersOf, containersText, contextFields, itemFields, plural, quoted, settersText, sorted } from './pod-check.ts'
+import {
+  containersOf,
+  containersText,
+  contextFields,
+  itemFields,
+  plural,
+  quoted,
+  settersText,
+  sorted,
+} from './pod-check.ts'
 import type { AnyContainer, CheckedPod, PodCheck, Violation } from './pod-check.ts'
 
 type Check = (pod: CheckedPod) => Violation | undefined
@@ -70,7 +79,7 @@ function privilegeEscalation({ spec }: CheckedPod): Violation | undefined {
     : {
         reason: 'allowPrivilegeEscalation != false',
         detail: `${containersText(bad)} must set securityContext.allowPrivilegeEscalation=false`,
- fields: contextFields(spec, false, bad, 'allowPrivilegeEscalation', 'false'),
+        fields: contextFields(spec, false, bad, 'allowPrivilegeEscalation', 'false'),
       }
 }
 
@@ -92,7 +101,10 @@ function capabilities({ spec }: CheckedPod): Violation | undefined {
       : []),
   ]
   if (wrong.length === 0) return undefined
-  const fields = [...contextFields(spec, false, keepingSome, 'capabilities.drop', '[ALL]'), ...capabilityFields(spec, mayAdd)]
+  const fields = [
+    ...contextFields(spec, false, keepingSome, 'capabilities.drop', '[ALL]'),
+    ...capabilityFields(spec, mayAdd),
+  ]
   return { reason: 'unrestricted capabilities', detail: wrong.join('; '), fields }
 }
 
@@ -140,7 +152,9 @@ function volumeTypes({ spec }: CheckedPod): Violation | undefined {
   return {
     reason: 'restricted volume types',
     detail: `${plural(bad.length, 'volume')} ${quoted(bad.map(({ name }) => name))} ${plural(bad.length, 'uses', 'use')} ${plural(types.length, 'restricted volume type')} ${quoted(types)}`,
- fields: bad.flatMap((volume) => itemFields('spec.volumes', spec.volumes, (each) => each === volume, `.${typeOf(volume)}`)),
+    fields: bad.flatMap((volume) =>
+      itemFields('spec.volumes', spec.volumes, (each) => each === volume, `.${typeOf(volume)}`),
+    ),
   }
 }
 
@@ -150,20 +164,32 @@ function runAsNonRoot({ spec }: CheckedPod): Violation | undefined {
   const asRoot = containers.filter(({ securityContext }) => securityContext?.runAsNonRoot === false)
   const reason = 'runAsNonRoot != true'
   if (ofPod === false || asRoot.length > 0)
-    return { reason, detail: `${settersText(ofPod === false, asRoot)} must not set securityContext.runAsNonRoot=false`, fields: contextFields(spec, ofPod === false, asRoot, 'runAsNonRoot', 'true') }
+    return {
+      reason,
+      detail: `${settersText(ofPod === false, asRoot)} must not set securityContext.runAsNonRoot=false`,
+      fields: contextFields(spec, ofPod === false, asRoot, 'runAsNonRoot', 'true'),
+    }
   const unset = ofPod
     ? []
     : containers.filter(({ securityContext }) => (securityContext?.runAsNonRoot ?? undefined) === undefined)
   return unset.length === 0
     ? undefined
-    : { reason, detail: `pod or ${containersText(unset)} must set securityContext.runAsNonRoot=true`, fields: contextFields(spec, false, unset, 'runAsNonRoot', 'true') }
+    : {
+        reason,
+        detail: `pod or ${containersText(unset)} must set securityContext.runAsNonRoot=true`,
+        fields: contextFields(spec, false, unset, 'runAsNonRoot', 'true'),
+      }
 }
 
 function runAsUser({ spec }: CheckedPod): Violation | undefined {
   const byPod = spec.securityContext?.runAsUser === 0
   const bad = containersOf(spec).filter(({ securityContext }) => securityContext?.runAsUser === 0)
   return byPod || bad.length > 0
-    ? { reason: 'runAsUser=0', detail: `${settersText(byPod, bad)} must not set runAsUser=0`, fields: contextFields(spec, byPod, bad, 'runAsUser') }
+    ? {
+        reason: 'runAsUser=0',
+        detail: `${settersText(byPod, bad)} must not set runAsUser=0`,
+        fields: contextFields(spec, byPod, bad, 'runAsUser'),
+      }
     : undefined
 }
 
@@ -177,6 +203,6 @@ function seccompRequired(pod: CheckedPod): Violation | undefined {
     : {
         reason: 'seccompProfile',
         detail: `pod or ${containersText(unset)} must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost"`,
- fields: contextFields(pod.spec, false, unset, 'seccompProfile.type', 'RuntimeDefault'),
+        fields: contextFields(pod.spec, false, unset, 'seccompProfile.type', 'RuntimeDefault'),
       }
 }
