@@ -108,7 +108,7 @@ export const benchmarks = [
     file: 'editor-typing.ts',
     baseline: 'optional',
     measures: "A key's time in the YAML editor, in manifests of 40 and 2,000 lines",
-    args: '[KEYS]',
+    args: '[BURSTS]',
   },
   { name: 'exec', measures: 'Round trip of kubectl exec' },
   { name: 'scheduler', measures: 'The scheduler alone: 10,000 pods on 1,000 nodes' },

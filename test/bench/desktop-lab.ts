@@ -74,6 +74,14 @@ export async function compareLabs(
 ): Promise<void> {
   const figures = await withLab('.', nodes, measure)
   const baseline = process.env.BASELINE ? await withLab(process.env.BASELINE, nodes, measure) : {}
+  printRatios(label, figures, baseline)
+}
+
+export function printRatios(
+  label: string,
+  figures: Record<string, number>,
+  baseline: Record<string, number> = {},
+): void {
   for (const [name, value] of Object.entries(figures)) {
     const old = baseline[name]
     const against = old === undefined ? '' : `; baseline ${old.toFixed(1)}, ratio ${(value / old).toFixed(2)}`

@@ -1,4 +1,4 @@
-import { beforeEach, expect, test, vi } from 'vitest'
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import type { Bridge } from '../../../preload/contract/bridge.ts'
 import { draftKey, type Draft, type DraftEvent } from '../../../preload/contract/drafts.ts'
 import type { PortState } from '../../../preload/contract/frames.ts'
@@ -41,6 +41,20 @@ test('fast typing sends the last text, and an echo never undoes it', async () =>
   expect([texts(drafts), lab.writes, localStorage.length]).toEqual([['bcd'], 2, 0])
   setDraft(draftOf('web', ''))
   await vi.waitFor(() => expect(stored.size).toBe(0))
+})
+
+test('steady typing in a large draft is not sent at every key, and loses nothing', async () => {
+  const stored = new Map<string, Draft>()
+  const { setDraft, lab } = await openWindow(stored)
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  let text = 'a'.repeat(50_000)
+  for (let keys = 0; keys < 20; keys++) {
+    setDraft(draftOf('web', ''), { base: 'a', text: (text += 'b') })
+    await vi.advanceTimersByTimeAsync(90)
+  }
+  await vi.advanceTimersByTimeAsync(1_000)
+  expect([texts(stored), lab.writes]).toEqual([[text], 5])
 })
 
 test('a page that closes sends its waiting change, and asks first', async () => {

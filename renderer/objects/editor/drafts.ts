@@ -20,6 +20,9 @@ export const unstored = shallowReactive(new Map<string, 'failed' | 'secret'>())
 /** The drafts whose latest change the lab has not confirmed. */
 const unsent = new Map<string, DraftSource>()
 const sending = new Set<string>()
+/** Sending a large draft at every key would slow typing down, so a rest follows each time. */
+const largeDraftLength = 10_000
+const restMs = 500
 /** Runs once the lab has the draft with that key. */
 const afterSending = new Map<string, () => void>()
 let lab: Bridge | undefined
@@ -100,6 +103,7 @@ async function send(key: string): Promise<void> {
   sending.add(key)
   const [source, draft] = [unsent.get(key)!, drafts.get(key)]
   const isStored = await store(source, draft).catch(() => false)
+  if (draft && draft.text.length > largeDraftLength) await new Promise((resolve) => setTimeout(resolve, restMs))
   sending.delete(key)
   if (drafts.get(key) !== draft) return send(key)
   if (!isStored) return void (draft && unstored.set(key, 'failed'))
