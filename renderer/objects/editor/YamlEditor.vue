@@ -36,7 +36,7 @@ const props = defineProps<{
   readOnly?: boolean
   /** The path of a field to select. */
   field?: string | undefined
-  /** The line to put the cursor on, from 1. */
+  /** The line to put the cursor on, from 1. To go to the same line again, unset it for a tick. */
   line?: number | undefined
   /** For objects that name none. */
   namespace?: string | undefined
@@ -166,7 +166,7 @@ watch(text, (next) => {
   })
   view.value.scrollDOM.scrollTop = top
 })
-defineExpose({ focus, goToLine })
+defineExpose({ focus })
 </script>
 
 <template>

@@ -20,6 +20,15 @@ const look = EditorView.theme({
   '.cm-tooltip.cm-tooltip-autocomplete > ul': { fontFamily: 'var(--face-facts)' },
   '.cm-tooltip.cm-tooltip-autocomplete > ul > li': { padding: '3px 8px' },
   '.cm-tooltip-autocomplete ul li[aria-selected]': { background: 'var(--depth-chosen)', color: 'var(--accent-text)' },
+  // The field help has the whole description. A tall card would cover it, and a mistake's note.
+  '.cm-tooltip.cm-completionInfo': {
+    display: '-webkit-box',
+    '-webkit-box-orient': 'vertical',
+    '-webkit-line-clamp': '4',
+    paddingBlock: '0',
+    overflow: 'hidden',
+    overflowWrap: 'anywhere',
+  },
   '.cm-completionDetail': { color: 'var(--text-second)', fontStyle: 'normal', marginLeft: '12px' },
   '.cm-textfield, .cm-button': { background: 'var(--depth-0)', border: '1px solid var(--hairline-strong)' },
   '.cm-searchMatch': { backgroundColor: 'var(--accent-quiet)' },
