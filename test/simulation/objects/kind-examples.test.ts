@@ -36,13 +36,13 @@ beforeAll(async () => {
   lab = await bootedLab()
 })
 
-async function mistakesIn(text: string, namespace: string) {
+function mistakesIn(text: string, namespace: string) {
   return checkManifest(clusterStateOf(lab.cluster, labSnapshot(lab.cluster)), { text, namespace })
 }
 
 async function install({ text, namespace, objects, resource }: (typeof examples)[number]): Promise<void> {
   await ok(`kubectl create namespace ${namespace}`)
-  expect(await mistakesIn(text, namespace), resource).toEqual([])
+  expect(mistakesIn(text, namespace), resource).toEqual([])
   const output = await ok(inNamespace(namespace) + apply(text))
   // A warning would be a line of its own.
   expect(output.split('\n').map((line) => line.split('/')[1])).toEqual(objects.map(({ name }) => `${name} created`))
