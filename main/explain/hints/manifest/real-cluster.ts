@@ -1,6 +1,7 @@
 /** Checks a manifest for a real cluster, with that server's schemas. None of our own version's validation marks a line. */
 import type { ManifestCalls, ManifestMistake } from '../../../../preload/contract/manifest-check.ts'
 import { kindFor } from '../../../api/kinds/registry.ts'
+import { defaultRelease } from '../../../api/machinery/releases.ts'
 import { groupVersionOf } from '../../../cli/common/connection/mapper.ts'
 import { Snapshot, snapshotKinds, type KindName } from '../../diagnosis/snapshot.ts'
 import type { ApiObject } from '../../objects/object.ts'
@@ -28,17 +29,8 @@ class RealClusterState extends ClusterState {
 
   constructor(served: readonly DiscoveredResource[], lists: ReadonlyMap<string, readonly ApiObject[]> = new Map()) {
     const other = { types: () => [], isNamespaced: () => true, list: (type: string) => lists.get(typeFrom(type).kind) }
-    super(
-      new Snapshot(
-        (kind) => lists.get(kind),
-        () => 0,
-        {},
-        other,
-      ),
-      [],
-      [],
-      '',
-    )
+    const source = (kind: KindName): readonly ApiObject[] | undefined => lists.get(kind)
+    super(new Snapshot(source, () => 0, {}, other), defaultRelease, [], '')
     this.#served = served
   }
 

@@ -3,7 +3,7 @@ import type { StatusCause } from '../../../api/generated/types.ts'
 import { kindFor } from '../../../api/kinds/registry.ts'
 import { DecodeError } from '../../../api/machinery/codec/json.ts'
 import { canonicalObject } from '../../../api/machinery/codec/typed.ts'
-import type { FieldErrorType } from '../../../api/machinery/field-error.ts'
+import type { FieldError, FieldErrorType } from '../../../api/machinery/field-error.ts'
 import type { JsonObject } from '../../../api/machinery/json-value.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { mustSchemaOf } from '../../../api/machinery/schema.ts'
@@ -18,17 +18,30 @@ import type { Document } from './document.ts'
 import { invalidField, serverSays, type InvalidField } from './invalid.ts'
 import { nameIn } from './manifests.ts'
 import { quotable } from './refusal-denials.ts'
+import { Places } from './validate-place.ts'
 
-const errorsMax = 20
+export const errorsMax = 20
+
+/** Explains one error on the document's own entry, whose path may differ from the server's. */
+function placedError(
+  cluster: ClusterState,
+  document: Document,
+  resource: DiscoveredResource,
+  write: RejectedWrite,
+  error: FieldError,
+): InvalidField[] {
+  const found = invalidField(cluster, resource, { ...write, errors: [error] })
+  if (!found || found.isImmutable || !write.object) return found ? [found] : []
+  return [{ ...found, field: new Places(document).ofError(write.object, error).entry?.path ?? found.field }]
+}
 
 export function rejectedFields(
   cluster: ClusterState,
+  document: Document,
   resource: DiscoveredResource,
   write: RejectedWrite,
 ): InvalidField[] {
-  return write.errors
-    .slice(0, errorsMax)
-    .flatMap((error) => invalidField(cluster, resource, { ...write, errors: [error] }) ?? [])
+  return write.errors.slice(0, errorsMax).flatMap((error) => placedError(cluster, document, resource, write, error))
 }
 
 /**
@@ -65,21 +78,20 @@ export function causedFields(
   cluster: ClusterState,
   document: Document,
   namespace: string,
-  causes: readonly StatusCause[],
+  { field = '', reason, message = '' }: StatusCause,
 ): InvalidField[] {
   const { resource, value } = document
-  return causes.slice(0, errorsMax).flatMap(({ field = '', reason, message = '' }) => {
-    const { detail, isImmutable } = causeDetailIn(message)
-    const badValue = fieldAt(value, parsePath(field))
-    // The first line states the rule. The others are a diff.
-    const rule = detail.split('\n')[0]!.replaceAll('`', "'")
-    const errors = [{ type: reason as FieldErrorType, field, badValue, detail: /map\[|\{".*:/.test(rule) ? '' : rule }]
-    if (!resource) {
-      const words = quotable(document, rule)
-      return { field, isImmutable, text: `${code(field)} is not valid${words ? `. ${serverSays(words)}` : ''}` }
-    }
-    const changed = isImmutable ? changedField(cluster, resource, document, namespace, errors) : undefined
-    const found = changed ?? invalidField(cluster, resource, { errors, object: value as unknown as KubeObject })
-    return found ? { isImmutable, ...found } : []
-  })
+  const { detail, isImmutable } = causeDetailIn(message)
+  const badValue = fieldAt(value, parsePath(field))
+  // The first line states the rule. The others are a diff.
+  const rule = detail.split('\n')[0]!
+  const errors = [{ type: reason as FieldErrorType, field, badValue, detail: /map\[|\{".*:/.test(rule) ? '' : rule }]
+  if (!resource) {
+    const words = quotable(document, rule)
+    return [{ field, isImmutable, text: `${code(field)} is not valid${words ? `. ${serverSays(words)}` : ''}` }]
+  }
+  const changed = isImmutable ? changedField(cluster, resource, document, namespace, errors) : undefined
+  if (changed) return [changed]
+  const write = { errors, object: value as unknown as KubeObject }
+  return rejectedFields(cluster, document, resource, write).map((found) => ({ ...found, isImmutable }))
 }

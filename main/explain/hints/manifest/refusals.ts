@@ -19,7 +19,7 @@ import { entryNear, objectsIn, type Document } from './document.ts'
 import { serverSays, type InvalidField } from './invalid.ts'
 import { documentsOf, nameIn } from './manifests.ts'
 import { keyRange, rangeOf } from './ranges.ts'
-import { causedFields, rejectedFields } from './refusal-causes.ts'
+import { causedFields, errorsMax, rejectedFields } from './refusal-causes.ts'
 import { deniedFields, quotable } from './refusal-denials.ts'
 import { admissionFields } from './refusal-fields.ts'
 import { readRefusal, type ReadRefusal } from './refusal-reading.ts'
@@ -105,12 +105,12 @@ function reasonsOf(cluster: ClusterState, document: Document, namespace: string,
   const place = placeReason(cluster, document, namespace, refusal)
   if (place) return [byCluster(place)]
   const { write, status } = refusal
-  if (write?.object && document.resource) return rejectedFields(cluster, document.resource, write).map(byValidation)
+  if (write?.object && document.resource) return rejectedFields(cluster, document, document.resource, write).map(byValidation)
   // A patch that cannot be decoded is reported as an invalid field named `patch`.
   const causes = (status.details?.causes ?? []).filter(({ field }) => field && field !== 'patch')
-  return causes.flatMap((cause) => {
+  return causes.slice(0, errorsMax).flatMap((cause) => {
     const taken = allocatedField(cluster, cause, document.value)
-    return taken ? byCluster(taken) : causedFields(cluster, document, namespace, [cause]).map(byValidation)
+    return taken ? byCluster(taken) : causedFields(cluster, document, namespace, cause).map(byValidation)
   })
 }
 
@@ -152,29 +152,16 @@ export function placeRefusal(
     .map((mistake) => ({ ...mistake, serverMessage }))
 
   let reasons = reasonsOf(cluster, document, namespaceOf(document, question.namespace), refusal)
-  if (reasons.length === 0) {
-    // A decoder's error has no causes, but the check knows the same schema.
-    const isAboutText = [0, 400, 404, 422, 500].includes(refusal.status.code ?? 0)
-    if (isAboutText && checked.length > 0) return checked
-    reasons = undecodedReasons(refusal.status)
-  }
+  // The check asks the same schema and validation, and its account has fixes. A decoder's error has no causes at all.
+  const isAboutText = [0, 400, 404, 422, 500].includes(refusal.status.code ?? 0)
+  if (isAboutText && checked.length > 0 && reasons.every(({ type }) => type !== 'refused')) return checked
+  if (reasons.length === 0) reasons = undecodedReasons(refusal.status)
   if (reasons.length === 0) reasons = [unexplainedReason(document, refusal.status)]
 
   const masked = secretMask([], () => [], [new ValueIndex(writtenSecrets(question.text))])
   const mistakes = reasons.map(({ field, text, type, topic }): ManifestMistake => {
-    const range = rangeOf(document, field)
-    // The check's account of the same mistake may have a fix.
-    const known = checked.find((each) => each.from === range.from && each.type === type)
-    return (
-      known ?? {
-        ...range,
-        type,
-        severity: 'error',
-        topic,
-        text: masked(withFullStop(capitalized(text))),
-        serverMessage,
-      }
-    )
+    const sentence = masked(withFullStop(capitalized(text)))
+    return { ...rangeOf(document, field), type, severity: 'error', topic, text: sentence, serverMessage }
   })
   return [...new Map(mistakes.map((each) => [`${each.from} ${each.text}`, each])).values()].sort(
     (a, b) => a.from - b.from,
