@@ -291,7 +291,7 @@ renderer/objects: e2e/objects/{objects,inspector,diagnosis} e2e/transcripts/view
 renderer/objects/answers: e2e/objects/answers simulation/objects/answers
 renderer/objects/candidates: simulation/objects/candidates e2e/objects/answers
 renderer/objects/diagnosis: e2e/objects/{addons,images,files} e2e/branches/try-fix simulation/diagnosis/marker
-renderer/objects/editor: e2e/desktop/{kept-at-quit,destroying-attempts}
+renderer/objects/editor: e2e/desktop/{kept-at-quit,destroying-attempts} e2e/objects/editor-marks
 renderer/objects/field-reference: e2e/lessons/cards
 renderer/objects/helm: e2e/helm/helm-view
 renderer/objects/inspector: e2e/objects/files e2e/traffic/route-test
