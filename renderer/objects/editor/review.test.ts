@@ -44,6 +44,9 @@ async function api(method: string, path: string, body?: object, manager = 'rival
   return response.json
 }
 
+// Unlike a browser, happy-dom sends this event in the middle of CodeMirror's update, which then throws.
+document.addEventListener('selectionchange', (event) => event.stopImmediatePropagation())
+
 beforeAll(async () => void (server = await startServer()))
 
 beforeEach(async () => {
