@@ -23,12 +23,12 @@ const mistakes: Record<string, readonly [RegExp, string] | undefined> = {
 }
 
 function cpuMs(text: string, isValid: boolean, repeats: number): number {
-  const start = process.threadCpuUsage()
+  const start = process.cpuUsage()
   for (let left = repeats; left > 0; left--) {
     const { length } = checkManifest(emptyCluster(), { text, namespace: 'default' })
     if (length !== (isValid ? 0 : 1)) throw new Error(`The check found ${length} mistakes`)
   }
-  const { user, system } = process.threadCpuUsage(start)
+  const { user, system } = process.cpuUsage(start)
   return (user + system) / 1_000 / repeats
 }
 

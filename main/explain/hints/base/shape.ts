@@ -35,7 +35,7 @@ export interface ScalarShape {
 }
 
 export type Shape =
-  | { readonly is: 'any' }
+  | { readonly is: 'any'; readonly ifObject?: () => Shape }
   | ScalarShape
   | { readonly is: 'list'; readonly items: Shape }
   | { readonly is: 'map'; readonly values: Shape }
@@ -57,7 +57,9 @@ const scalarTypes: Partial<Record<ScalarName, ScalarType>> = {
   IntOrString: 'string or number',
 }
 
-const builtInShapes = new Map<Release | undefined, WeakMap<Definition, ObjectShape>>()
+const schemaProps = 'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps'
+
+const builtInShapes = new Map<string, WeakMap<Definition, ObjectShape>>()
 
 function decodes(definition: Definition, value: unknown): boolean {
   try {
@@ -70,34 +72,40 @@ function decodes(definition: Definition, value: unknown): boolean {
 }
 
 /** Without a release, the shape has the fields of all releases. */
-export function builtInShape(definition: Definition, release?: Release): ObjectShape {
-  const shapes = builtInShapes.get(release) ?? new WeakMap<Definition, ObjectShape>()
+export function builtInShape(definition: Definition, release?: Release, isOpen = false): ObjectShape {
+  const variant = `${release} ${isOpen}`
+  const shapes = builtInShapes.get(variant) ?? new WeakMap<Definition, ObjectShape>()
   const known = shapes.get(definition)
   if (known) return known
   const all = [...definition.fields.values()]
   const fields = all.filter((field) => release === undefined || hasField(release, field))
+  const nested = (target: Definition, isUnion = false): Shape => builtInShape(target, release, isOpen || isUnion)
   const shapeOf = ({ name, type, enum: values }: (typeof all)[number]): Shape =>
-    typeShape(type, release, (value) => decodes(definition, { [name]: value }), values)
+    typeShape(type, nested, (value) => decodes(definition, { [name]: value }), values)
   const shape: ObjectShape = {
     is: 'object',
     fields: new Map(fields.map((field) => [field.name, () => shapeOf(field)])),
     required: fields.filter(({ required }) => required).map(({ name }) => name),
+    isOpen,
     absent: all.filter((field) => !fields.includes(field)).map(({ name }) => name),
   }
-  builtInShapes.set(release, shapes.set(definition, shape))
+  builtInShapes.set(variant, shapes.set(definition, shape))
   return shape
 }
 
 function typeShape(
   type: SchemaType,
-  release: Release | undefined,
+  nested: (target: Definition, isUnion?: boolean) => Shape,
   decodes: (value: unknown) => boolean,
   values?: readonly string[],
 ): Shape {
-  if (type.is === 'object') return builtInShape(type.target, release)
+  if (type.is === 'object') return nested(type.target)
   if (type.is === 'list')
-    return { is: 'list', items: typeShape(type.items, release, (item) => decodes([item]), values) }
-  if (type.is === 'map') return { is: 'map', values: typeShape(type.values, release, (key) => decodes({ key })) }
+    return { is: 'list', items: typeShape(type.items, nested, (item) => decodes([item]), values) }
+  if (type.is === 'map') return { is: 'map', values: typeShape(type.values, nested, (key) => decodes({ key })) }
+  // The decoder of these unions checks a schema's types, and drops its unknown fields in silence.
+  if (type.scalar.startsWith('JSONSchemaPropsOr'))
+    return { is: 'any', ifObject: () => nested(mustSchemaOf(schemaProps), true) }
   const scalar = scalarTypes[type.scalar]
   if (!scalar) return anyShape
   return { is: 'scalar', type: scalar, values, format: type.scalar, ...(type.scalar !== 'string' && { decodes }) }

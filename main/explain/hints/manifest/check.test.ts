@@ -81,6 +81,8 @@ test.each<[string, string, string[]]>([
   ['nulls', pod('    tty:\n    nothing: null\n    env: ~'), ['10? nothing']],
   ['1.0 for an integer', web.replace('replicas: 2', 'replicas: 1.0'), []],
   ['too large a number', web.replace('replicas: 2', 'replicas: 9999999999'), ['6 9999999999']],
+  ['a kind that is not a name', map('').replace('ConfigMap', '5'), ['2 5']],
+  ['a kind far inside', pod('    kind: Pod\n    tty: true').replace('kind: Pod\n', ''), ['8 kind']],
   ['a status', `${web}status: {replicas: 1}`, []],
   ['a template', map('data:\n  a: {{ .Values.a }}'), ['6 a: {{ .Values.a }}']],
   ['infinity', map('data:\n  a: .inf'), ['6 a: .inf']],
@@ -132,6 +134,7 @@ spec:
     `${definition}apiVersion: example.com/v1\nkind: Pet\nmetadata: {name: a}\n${rest}`
   expect(marks(pet('port: http\nfree: {b: 1}\ninner: {apiVersion: v1, kind: A, metadata: {name: a}}'))).toEqual([])
   expect(marks(pet('aeg: 1\nfree: {a: 1}\nstatus: {a: 2}'))).toEqual(['26 aeg', '27 1', '28? 2'])
+  expect(marks(definition.replace('age: {type: integer}', 'age: {type: array, items: {type: 5}}'))).toEqual(['17 5'])
   expect(marks(pet('').slice(definition.length))).toEqual(['2 Pet'])
 })
 

@@ -99,9 +99,10 @@ function walk(
   entries: DocumentEntry[],
   problems: SchemaViolation[],
 ): void {
-  const visit = (entry: DocumentEntry, wanted: Shape): void => {
+  const visit = (entry: DocumentEntry, declared: Shape): void => {
     entries.push(entry)
     const target = targetOf(entry.node)
+    const wanted = (declared.is === 'any' && target.kind === 'mapping' && declared.ifObject?.()) || declared
     const isFit = fits(target, wanted)
     if (!isFit) problems.push({ ...entry, type: 'wrong-type', wanted })
     if (target.children.length > 0) walk(entry.path, target, isFit ? wanted : anyShape, entries, problems)

@@ -4,6 +4,7 @@ import { groupVersionOf } from '../../../cli/common/connection/mapper.ts'
 import { code, didYouMean, listOf, only, withArticle } from '../base/advice.ts'
 import { namesOf, type ClusterState } from '../base/cluster-state.ts'
 import { missingKind } from '../base/not-installed.ts'
+import type { Shape } from '../base/shape.ts'
 import { entryNear, type Document, type DocumentEntry } from './document.ts'
 import type { Mistake } from './mistake.ts'
 import { isContent } from './outline.ts'
@@ -16,6 +17,22 @@ function lineAbove(document: Document, entry: DocumentEntry | undefined, line: s
   const column = from - lineStart(document, entry.line)
   if (!/^[ -]*kind: +\w+ *(?:#.*)?$/.test(document.lines[entry.line] ?? '')) return undefined
   return { title: `Add ${code(line)}`, edits: [{ from, to: from, insert: `${line}\n${' '.repeat(column)}` }] }
+}
+
+function shapeAt(shape: Shape | undefined, step: string): Shape | undefined {
+  if (shape?.is === 'object') return shape.fields.get(step)?.()
+  return shape?.is === 'list' ? shape.items : shape?.is === 'map' ? shape.values : undefined
+}
+
+/** Finds the missing `apiVersion` or `kind` deeper in the object, where the type that it names has no such field. */
+function strayed({ entries, value, kinds }: Document, key: string): DocumentEntry | undefined {
+  return entries.find((entry) => {
+    if (entry.key !== key || entry.parent === '') return false
+    const { apiVersion, kind } = { ...value, [key]: entry.node.text }
+    const resource = kinds.resources.find((each) => each.kind === kind && groupVersionOf(each) === apiVersion)
+    const parent = entry.parent.split(/[.[]/).reduce(shapeAt, resource?.shape())
+    return parent?.is === 'map' || (parent?.is === 'object' && !parent.fields.has(key))
+  })
 }
 
 function missingField(document: Document, key: string, versions: readonly string[]): Mistake {
@@ -33,6 +50,8 @@ function missingField(document: Document, key: string, versions: readonly string
     const mistake = at(typo, `there is no field ${code(typo.key)}. ${didYouMean(key)}`)
     return { ...mistake, type: 'unknown-field', fix: scalarFix(document, typo.keyNode, key) }
   }
+  const stray = named(key) ? undefined : strayed(document, key)
+  if (stray) return at(stray, `${code(key)} is inside ${code(stray.parent)}. Move it to the top level of the object`)
   const [first] = top
   if (!first) {
     const line = document.entries[0]?.line ?? Math.max(0, document.lines.findIndex(isContent))
@@ -45,8 +64,14 @@ function missingField(document: Document, key: string, versions: readonly string
       'this YAML is not a Kubernetes object. It may be meant for another tool, like the values of a Helm chart',
     )
   const wanted = key === 'apiVersion' && versions[0] ? `apiVersion: ${versions[0]}` : undefined
-  const mistake = at(named(key) ?? first, `this object has no ${code(key)}. Add ${wanted ? code(wanted) : 'it'}`)
-  return wanted && !named(key) && only(versions)
+  const own = named(key)
+  if (own && document.value[key] !== null && document.value[key] !== '') {
+    const example = wanted ?? (key === 'kind' ? 'kind: Pod' : 'apiVersion: v1')
+    const text = `${code(key)} must be a name. Write it like ${code(example)}`
+    return { ...at(own, text), ...rangeOf(document, key), type: 'wrong-type' }
+  }
+  const mistake = at(own ?? first, `this object has no ${code(key)}. Add ${wanted ? code(wanted) : 'it'}`)
+  return wanted && !own && only(versions)
     ? { ...mistake, fix: lineAbove(document, named('kind'), wanted) }
     : mistake
 }
