@@ -13,8 +13,8 @@ import { invalidMistakes } from './validate.ts'
 type Question = ManifestCalls['manifest.check']['argument']
 
 export const mistakesMax = 50
-/** Each round of repairs parses the document again. */
-const roundsMax = 20
+/** Each round of repairs parses the document again, so a very long one gets fewer. */
+const roundsFor = ({ lines }: Document): number => Math.max(2, Math.min(20, 40_000 / lines.length))
 
 const worded = ({ from, to, type, level, text, fix }: Mistake): ManifestMistake => ({
   ...{ from, to, type, severity: level ? 'warning' : 'error', topic: 'syntax' },
@@ -41,7 +41,7 @@ function* mistakesBehind(copy: RepairedDocument, rules: Rules): Generator<Manife
     const id = `${what} ${copy.rangeBefore({ from, to: from }).from}`
     return !seen.has(id) && Boolean(seen.add(id))
   }
-  for (let round = 0; round < roundsMax; round++) {
+  for (let round = 0; round < roundsFor(copy.original); round++) {
     const repairs: (readonly TextEdit[])[] = []
     const found = rules(copy.current, isNew)
     let next = found.next()

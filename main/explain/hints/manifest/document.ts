@@ -18,6 +18,8 @@ export interface DocumentEntry {
   /** A list item has none. */
   readonly keyNode?: YamlNode
   readonly node: YamlNode
+  /** The schema names this key. */
+  readonly isField?: boolean
 }
 
 export type SchemaViolation = DocumentEntry &
@@ -117,7 +119,9 @@ function walk(
   const seen = new Set<string>()
   for (const pair of pairs) {
     const { key, keyNode, isMerged } = pair
-    const entry = { line: keyNode.line, path: parent ? `${parent}.${key}` : key, parent, key, keyNode, node: pair.node }
+    const field = shape.is === 'object' ? shape.fields.get(key) : undefined
+    const path = parent ? `${parent}.${key}` : key
+    const entry = { line: keyNode.line, path, parent, key, keyNode, node: pair.node, isField: field !== undefined }
     if (!isMerged && seen.has(key)) problems.push({ ...entry, type: 'repeated' })
     if (!isMerged) seen.add(key)
     // Only the last value of a key is sent.
@@ -125,7 +129,6 @@ function walk(
       if (!isMerged) visit(entry, anyShape)
       continue
     }
-    const field = shape.is === 'object' ? shape.fields.get(key) : undefined
     if (shape.is === 'object' && !field && !shape.isOpen)
       problems.push({ ...entry, type: 'unknown-field', within: shape })
     visit(entry, field?.() ?? (shape.is === 'map' ? shape.values : anyShape))

@@ -71,6 +71,20 @@ function unknownField(document: Document, problem: UnknownField): string {
   return `${lack}. Run ${code(`kubectl explain ${explained}`)} to list its fields`
 }
 
+/** Finds a list item's first key again in the same item, where a dash is missing. */
+export function missingDash(document: Document, problem: SchemaViolation): Mistake | undefined {
+  const { type, key, parent, line } = problem
+  if (type !== 'repeated' || !parent.endsWith(']') || !/^ {2,}\w/.test(document.lines[line] ?? '')) return undefined
+  const keys = document.entries.filter((entry) => entry.parent === parent).map((entry) => entry.key)
+  // One repeated key among others may as well be indented wrongly.
+  const distinct = new Set(keys).size
+  if (keys[0] !== key || (distinct > 1 && keys.length - distinct < 2)) return undefined
+  const text = `${code(key)} is set twice in one list item, and only the last value counts. To start a new item, put ${code('- ')} before it`
+  const mistake = atKey(document, problem, text)
+  const edits = [{ from: mistake.from - 2, to: mistake.from - 1, insert: '-' }]
+  return { ...mistake, type: 'syntax', level: 'remark', fix: { title: 'Add a dash', edits } }
+}
+
 export function schemaProblem(document: Document, problem: SchemaViolation): Mistake {
   if (problem.type === 'wrong-type') return wrongType(document, problem)
   if (problem.type === 'unknown-field') return atKey(document, problem, unknownField(document, problem))

@@ -26,6 +26,7 @@ export type LayoutSearch = typeof layoutMistake
 const shifts = [-1, 1, -2, 2, -3, 3, -4, 4, -6, 6, -8, 8]
 const excerptLinesMax = 120
 const lineLengthMax = 400
+const blockEndsMax = 3
 const wholeTrialsMax = 16
 
 const spaces = (count: number): string => (count === 1 ? '1 space' : `${count} spaces`)
@@ -51,9 +52,13 @@ function* shiftsAt(lines: readonly string[], line: number, columns: ReadonlySet<
   const withSiblings = blockLength(lines, line, (next) => indentOf(next) < indent)
   // A parser stops where the indentation of the first line ends, and ignores the rest.
   const isFirst = line === lines.findIndex(isContent)
-  for (const count of new Set([1, withChildren, withSiblings]))
-    for (const shift of new Set([...shifts, -indent, indentOf(lines[line - 1] ?? '') - indent])) {
-      if (shift === 0 || !columns.has(indent + shift) || (shift > 0 && isFirst)) continue
+  for (const shift of new Set([...shifts, -indent, indentOf(lines[line - 1] ?? '') - indent])) {
+    if (shift === 0 || !columns.has(indent + shift) || (shift > 0 && isFirst)) continue
+    // A block that is too far left takes in the siblings that follow it, so it may end at any of them.
+    const ends = lines
+      .slice(line, line + withChildren)
+      .flatMap((next, count) => (shift > 1 && indentOf(next) === indent + shift && isKeyLine(next) ? count : []))
+    for (const count of new Set([1, withChildren, withSiblings, ...ends.slice(0, blockEndsMax), ...ends.slice(-blockEndsMax)])) {
       const change = (text: string): string =>
         text && ' '.repeat(Math.max(0, indentOf(text) + shift)) + text.slice(indentOf(text))
       const problem = `${labelOf(own)} is ${indent === 0 ? 'not indented' : `indented by ${spaces(indent)}`}`
@@ -62,6 +67,7 @@ function* shiftsAt(lines: readonly string[], line: number, columns: ReadonlySet<
       const text = `${problem}. ${title}${count > 1 ? `, and move ${below} by the same amount` : ''}`
       yield { line, count, change, text, title }
     }
+  }
 }
 
 function* punctuationAt(lines: readonly string[], line: number): Generator<Edit> {
@@ -117,8 +123,20 @@ function isOwnMistake(problem: SchemaViolation): boolean {
   return problem.type === 'wrong-type' && problem.wanted.is === 'scalar' && !isCollection(problem.node)
 }
 
+/** Lists by how much each line is indented under the one above it, if it is. */
+const stepsIn = (lines: readonly string[]): number[] =>
+  lines.map((line, at) => indentOf(line) - keyColumn(lines[at - 1] ?? line)).filter((step) => step > 0)
+
+interface Candidate {
+  readonly edit: Edit
+  /** The excerpt's, after the edit. */
+  readonly cost: number
+  /** Decides between equal costs, and lower is better. */
+  readonly rank: number
+}
+
 /** Finds the edits that leave no problem of their own in the excerpt, the best first. */
-function promisingEdits(document: Document, near: number): { edit: Edit; cost: number; problems: number }[] {
+function promisingEdits(document: Document, near: number): Candidate[] {
   const { lines, errorLine } = document
   const { kept, suspects } = excerptAround(lines, near)
   if (kept.length > excerptLinesMax) return []
@@ -131,7 +149,10 @@ function promisingEdits(document: Document, near: number): { edit: Edit; cost: n
   if (excerpt.join('').length > excerptLinesMax * lineLengthMax) return []
   const faulty = new Set(problemsIn(document).map(({ line }) => line))
   const columns = new Set([0, ...excerpt.flatMap((line) => [indentOf(line), keyColumn(line), keyColumn(line) + 2])])
-  const found = []
+  const steps = stepsIn(excerpt)
+  const usualStep = steps.filter((step) => step === 4).length > steps.length / 2 ? 4 : 2
+  const followsText = (line: number): boolean => roles[line - 1] === 'block' || /\s[|>][-+]?$/.test(lines[line - 1] ?? '')
+  const found: Candidate[] = []
   for (const line of suspects)
     for (const edit of [
       ...punctuationAt(lines, line),
@@ -148,19 +169,22 @@ function promisingEdits(document: Document, near: number): { edit: Edit; cost: n
         return at === near || at === line || !faulty.has(at) || (reaches(edit, at) && !isOwnMistake(problem))
       }
       if (problems.some(isLeft)) continue
-      // Among equal results, prefer even indentation and then the smaller edit.
-      const unevenness = after.filter((each) => indentOf(each) % 2 === 1).length
-      const cost = schemaCost(result)
-      found.push({ edit, problems: Math.floor(cost / costs.problem), cost: cost + unevenness / 200 + edit.count / 1e7 })
+      // In this order: fields that do not become text, even indentation, a small edit, and the error's line.
+      const entries = entriesIn(result)
+      const isKey = entries.some((entry) => entry.keyNode && kept[entry.line] === line)
+      const fields = entries.filter(({ isField }) => isField).length
+      const misread = followsText(line) ? Boolean(edit.isPunctuation) && isKey : !edit.isPunctuation && !isKey
+      const uneven = after.filter((each) => indentOf(each) % 2 === 1).length
+      const unusual = stepsIn(after).filter((step) => step !== usualStep).length
+      const rank = -fields * 1e9 + Number(misread && !isItem(lines[line]!)) * 1e8 + (uneven + unusual) * 1e6 + edit.count * 2 + Number(line !== near)
+      found.push({ edit, cost: schemaCost(result), rank })
     }
-  return found.sort((a, b) => a.cost - b.cost)
+  return found.sort((a, b) => a.cost - b.cost || a.rank - b.rank)
 }
 
-interface Repair {
-  readonly edit: Edit
+interface Repair extends Candidate {
   /** The whole document after the edit. */
   readonly result: Document
-  readonly cost: number
 }
 
 /** Explains a line that every repair makes part of the text that began above it. */
@@ -192,7 +216,8 @@ function bestRepairs(document: Document, near: number): Repair[] {
   const before = costOf(document)
   const repairs: Repair[] = []
   let problemsMax = Infinity
-  for (const { edit, cost: local, problems } of promisingEdits(document, near).slice(0, wholeTrialsMax)) {
+  for (const { edit, cost: local, rank } of promisingEdits(document, near).slice(0, wholeTrialsMax)) {
+    const problems = Math.floor(local / costs.problem)
     if (problems > problemsMax) break
     const lines = document.lines.map((line, at) => (reaches(edit, at) ? edit.change(line) : line))
     const result = withLines(document, lines)
@@ -201,10 +226,10 @@ function bestRepairs(document: Document, near: number): Repair[] {
     if (cost > before - costs.invalid || (before < costs.problem && cost >= costs.invalid)) continue
     if (result.errorLine === undefined) problemsMax = problems
     // A later syntax error hides the schema, so the excerpt's cost counts instead.
-    repairs.push({ edit, result, cost: result.errorLine === undefined ? cost + (local % 1) : cost + local })
+    repairs.push({ edit, result, rank, cost: result.errorLine === undefined ? cost : cost + local })
   }
-  const least = Math.min(...repairs.map(({ cost }) => cost))
-  return repairs.filter(({ cost }) => cost - least < 1e-9)
+  const [best] = repairs.toSorted((a, b) => a.cost - b.cost || a.rank - b.rank)
+  return repairs.filter(({ cost, rank }) => cost === best?.cost && rank === best.rank)
 }
 
 export function layoutMistake(document: Document, near: number): Mistake | undefined {

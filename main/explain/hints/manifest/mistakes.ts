@@ -4,7 +4,7 @@ import type { ClusterState } from '../base/cluster-state.ts'
 import { pathsTo } from '../base/shape.ts'
 import { noBreakSpaces, typographicQuotes } from './characters.ts'
 import { entryNear, isCollection, objectsIn, valueOf, type Document, type SchemaViolation } from './document.ts'
-import { homesOf, misspelling, schemaProblem, unspacedKeys } from './fields.ts'
+import { homesOf, missingDash, misspelling, schemaProblem, unspacedKeys } from './fields.ts'
 import { typeProblem } from './kinds.ts'
 import { layoutMistake, type LayoutSearch } from './layout.ts'
 import type { Mistake } from './mistake.ts'
@@ -106,11 +106,16 @@ function* schemaMistakes(document: Document, object: Document, examination: Exam
   const { search, base } = examination
   /** Fields that belong under the same other parent lack one line above them, which is one mistake. */
   const moves = new Set<string>()
+  /** The list items that hold the next one too. */
+  const joined = new Set<string>()
   for (const problem of object.problems) {
     if (examination.isNew?.(problem.type, keyRange(object, problem).from) === false) continue
     const graded = (mistake: Mistake): Mistake =>
       mistake.level || !mayBeAccepted(object, problem, base) ? mistake : { ...mistake, level: 'warning' }
-    const own = ownMistake(object, problem)
+    const dash = missingDash(object, problem)
+    if (dash) joined.add(problem.parent)
+    else if (problem.type === 'repeated' && joined.has(problem.parent)) continue
+    const own = dash ?? ownMistake(object, problem)
     if (own) {
       yield graded(own)
       continue

@@ -16,7 +16,10 @@ const atLine = (document: Document, line: number, text: string): Mistake => ({
 })
 
 /** Finds where a line's content ends, before any comment. */
-const contentEnd = (line: string): number => line.replace(/ #[^"']*$/, '').trimEnd().length
+function contentEnd(line: string): number {
+  const comment = line.indexOf(' #', Math.max(line.lastIndexOf('"'), line.lastIndexOf("'")))
+  return (comment < 0 ? line : line.slice(0, comment)).trimEnd().length
+}
 
 const lastContentBefore = (lines: readonly string[], end: number): number =>
   lines.slice(0, end).findLastIndex(isContent)
