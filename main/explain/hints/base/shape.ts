@@ -100,8 +100,7 @@ function typeShape(
   values?: readonly string[],
 ): Shape {
   if (type.is === 'object') return nested(type.target)
-  if (type.is === 'list')
-    return { is: 'list', items: typeShape(type.items, nested, (item) => decodes([item]), values) }
+  if (type.is === 'list') return { is: 'list', items: typeShape(type.items, nested, (item) => decodes([item]), values) }
   if (type.is === 'map') return { is: 'map', values: typeShape(type.values, nested, (key) => decodes({ key })) }
   // The decoder of these unions checks a schema's types, and drops its unknown fields in silence.
   if (type.scalar.startsWith('JSONSchemaPropsOr'))

@@ -3,9 +3,9 @@ import type { Document } from './document.ts'
 import type { Mistake } from './mistake.ts'
 import { isContent, outlineOf, valueColumn } from './outline.ts'
 import { lineRange, lineStart } from './ranges.ts'
-import { costOf, editsTo, fixTo, withLines } from './trial.ts'
+import { costOf, editsTo, fixTo, schemaCost, withLines } from './trial.ts'
 
-const tabWidths = [2, 4, 8, 6, 1, 10, 12]
+const tabWidths = [2, 4, 8, 6, 1, 10, 12, 0]
 const harmTrialsMax = 8
 
 /** Changes the lines in which YAML's syntax applies. */
@@ -78,10 +78,13 @@ export function tabs(document: Document, errorLine: number): Mistake | undefined
         ? line.replace(/^[ \t-]*/, (lead) => lead.replaceAll('-\t', '- ').replaceAll('\t', ' '.repeat(width)))
         : line,
     )
+  // Another syntax error hides the schema, but not in the lines above it.
+  const costAbove = (result: Document): number =>
+    result.errorLine === undefined ? 0 : schemaCost(withLines(result, result.lines.slice(0, result.errorLine)))
   const [best] = tabWidths
     .map((width) => withLines(document, spaced(width)))
-    .map((result) => ({ result, cost: costOf(result) }))
-    .sort((a, b) => a.cost - b.cost)
+    .map((result) => ({ result, cost: costOf(result), above: costAbove(result) }))
+    .sort((a, b) => a.cost - b.cost || a.above - b.above)
   const after = best!.result.lines
   const text = 'this line is indented with a tab, which YAML does not allow. Use spaces instead'
   const fix = best!.cost < costOf(document) ? fixTo(document, after, 'Replace tabs with spaces') : undefined

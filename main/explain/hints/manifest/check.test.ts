@@ -43,6 +43,8 @@ describe('one mistake, whose fix restores the manifest', () => {
     ['a block too far right', /^(?= *(?:resources|limits|memory))/gm, '  ', '19 resources:'],
     ['a colon after a plain value', 'Policy:', 'Policy', '17 imagePullPolicy Always'],
     ['a dash', '- name: web', '  name: web', '15 name: web'],
+    ['a dash too many', '  image:', '- image:', '16 - image: nginx:1.27'],
+    ['a tab in the first line', 'apiVersion', '\tapiVersion', '1 \t'],
     ['a colon', 'replicas:', 'replicas', '6 replicas 2 # at least'],
     ['a space', 'replicas: ', 'replicas:', '6 replicas:2 # at least'],
     ['a space in braces', '{app: web}', '{app:web}', '8? app:web'],
@@ -82,6 +84,13 @@ test.each<[string, string, string[]]>([
   ['an unknown anchor', pod('    tty: *t'), ['9 *t']],
   ['a repeated key', pod('    tty: 1\n    tty: true'), ['10? tty']],
   ['two items as one', pod('    name: b\n    image: b'), ['9? name']],
+  ['a quote in braces', pod("    ports: [{name: 'http, containerPort: 80}]"), ["9 'http, containerPort: 80}]"]],
+  [
+    'a typo beside an invalid value',
+    web.replace('replicas: 2', 'replicas: -1').replace('args', 'arsg'),
+    ['6 -1', '18 arsg'],
+  ],
+  ['what kubectl replaces', map('  annotations: [a]\n  resourceVersion: 5'), ['5? annotations', '6? 5']],
   ['nulls', pod('    tty:\n    nothing: null\n    env: ~'), ['10? nothing']],
   ['1.0 for an integer', web.replace('replicas: 2', 'replicas: 1.0'), []],
   ['too large a number', web.replace('replicas: 2', 'replicas: 9999999999'), ['6 9999999999']],
@@ -139,6 +148,7 @@ spec:
   expect(marks(pet('port: http\nfree: {b: 1}\ninner: {apiVersion: v1, kind: A, metadata: {name: a}}'))).toEqual([])
   expect(marks(pet('aeg: 1\nfree: {a: 1}\nstatus: {a: 2}'))).toEqual(['26 aeg', '27 1', '28? 2'])
   expect(marks(definition.replace('age: {type: integer}', 'age: {type: array, items: {type: 5}}'))).toEqual(['17 5'])
+  expect(marks(pet('on: 1').replace('age:', '"on":'))).toEqual(['26 on'])
   expect(marks(pet('').slice(definition.length))).toEqual(['2 Pet'])
 })
 

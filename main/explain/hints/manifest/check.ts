@@ -4,6 +4,7 @@ import type { ManifestCalls, ManifestMistake, TextEdit } from '../../../../prelo
 import { withFullStop } from '../base/advice.ts'
 import type { ClusterState } from '../base/cluster-state.ts'
 import { objectsIn, type Document } from './document.ts'
+import type { LayoutSearch } from './layout.ts'
 import { documentsOf, manifestBytesMax, yamlSeparator } from './manifests.ts'
 import type { Mistake } from './mistake.ts'
 import { limitedSearch, mistakesIn, syntaxMistake, type Examination } from './mistakes.ts'
@@ -70,6 +71,19 @@ function* yamlMistakes(cluster: ClusterState, text: string): Generator<ManifestM
     })
 }
 
+/** Finds the dash or indentation that leaves an object without a required field, which is marked at its parent's key. */
+function layoutBehind(
+  document: Document,
+  invalid: readonly ManifestMistake[],
+  search: LayoutSearch,
+): Mistake | undefined {
+  const { text, start } = document
+  const missing = invalid.find(
+    ({ type, severity, to }) => type === 'invalid' && severity === 'error' && text[to - start] === ':',
+  )
+  return missing && search(document, text.slice(0, missing.from - start).split('\n').length - 1)
+}
+
 function* manifestMistakes(cluster: ClusterState, question: Question): Generator<ManifestMistake> {
   const base = documentsOf(cluster, '-', question.base ?? '').flatMap(objectsIn)
   const search = limitedSearch()
@@ -81,7 +95,9 @@ function* manifestMistakes(cluster: ClusterState, question: Question): Generator
       mistakesIn(current, { cluster, search, base, isNew }),
     )
     for (const object of objectsIn(copy.current)) {
-      if (isRead) for (const each of invalidMistakes(cluster, object, sending, others)) yield inOriginal(copy, each)
+      const invalid = isRead ? invalidMistakes(cluster, object, sending, others) : []
+      const layout = layoutBehind(copy.current, invalid, search)
+      for (const each of layout ? [worded(layout)] : invalid) yield inOriginal(copy, each)
       others.push(object)
     }
   }

@@ -119,7 +119,7 @@ function walk(
   const seen = new Set<string>()
   for (const pair of pairs) {
     const { key, keyNode, isMerged } = pair
-    const field = shape.is === 'object' ? shape.fields.get(key) : undefined
+    const field = shape.is === 'object' ? shape.fields.get(String(valueOf(keyNode))) : undefined
     const path = parent ? `${parent}.${key}` : key
     const entry = { line: keyNode.line, path, parent, key, keyNode, node: pair.node, isField: field !== undefined }
     if (!isMerged && seen.has(key)) problems.push({ ...entry, type: 'repeated' })

@@ -1,4 +1,5 @@
 /** Says what the schema needs at a key. */
+import { resolvePlain } from '../../../api/machinery/codec/yaml-scalar.ts'
 import { nearestNames } from '../../../api/machinery/nearest-name.ts'
 import { code, didYouMean, listOf, only, plain, withArticle } from '../base/advice.ts'
 import { pathsTo } from '../base/shape.ts'
@@ -85,8 +86,16 @@ export function missingDash(document: Document, problem: SchemaViolation): Mista
   return { ...mistake, type: 'syntax', level: 'remark', fix: { title: 'Add a dash', edits } }
 }
 
+/** Explains a key such as `on` or `y`, which YAML does not read as text. */
+function unquotedKey(document: Document, problem: UnknownField): Mistake {
+  const { key, keyNode } = problem
+  const text = `YAML reads the key ${code(key)} as ${code(String(resolvePlain(key)))}. Put it in quotes`
+  return { ...atKey(document, problem, text), fix: keyNode && scalarFix(document, keyNode, key, 'Add quotes') }
+}
+
 export function schemaProblem(document: Document, problem: SchemaViolation): Mistake {
   if (problem.type === 'wrong-type') return wrongType(document, problem)
+  if (problem.type === 'unknown-field' && problem.within.fields.has(problem.key)) return unquotedKey(document, problem)
   if (problem.type === 'unknown-field') return atKey(document, problem, unknownField(document, problem))
   const text = `${code(problem.path)} is set twice, and only the last value counts. Remove one of them`
   return { ...atKey(document, problem, text), type: 'syntax', level: 'remark' }

@@ -25,7 +25,7 @@ function shapeAt(shape: Shape | undefined, step: string): Shape | undefined {
 }
 
 /** Finds the missing `apiVersion` or `kind` deeper in the object, where the type that it names has no such field. */
-function strayed({ entries, value, kinds }: Document, key: string): DocumentEntry | undefined {
+export function strayed({ entries, value, kinds }: Document, key: string): DocumentEntry | undefined {
   return entries.find((entry) => {
     if (entry.key !== key || entry.parent === '') return false
     const { apiVersion, kind } = { ...value, [key]: entry.node.text }
@@ -71,9 +71,7 @@ function missingField(document: Document, key: string, versions: readonly string
     return { ...at(own, text), ...rangeOf(document, key), type: 'wrong-type' }
   }
   const mistake = at(own ?? first, `this object has no ${code(key)}. Add ${wanted ? code(wanted) : 'it'}`)
-  return wanted && !own && only(versions)
-    ? { ...mistake, fix: lineAbove(document, named('kind'), wanted) }
-    : mistake
+  return wanted && !own && only(versions) ? { ...mistake, fix: lineAbove(document, named('kind'), wanted) } : mistake
 }
 
 /** Explains an object whose `apiVersion` and `kind` do not name a resource type. */

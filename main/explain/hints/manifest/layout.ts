@@ -58,7 +58,13 @@ function* shiftsAt(lines: readonly string[], line: number, columns: ReadonlySet<
     const ends = lines
       .slice(line, line + withChildren)
       .flatMap((next, count) => (shift > 1 && indentOf(next) === indent + shift && isKeyLine(next) ? count : []))
-    for (const count of new Set([1, withChildren, withSiblings, ...ends.slice(0, blockEndsMax), ...ends.slice(-blockEndsMax)])) {
+    for (const count of new Set([
+      1,
+      withChildren,
+      withSiblings,
+      ...ends.slice(0, blockEndsMax),
+      ...ends.slice(-blockEndsMax),
+    ])) {
       const change = (text: string): string =>
         text && ' '.repeat(Math.max(0, indentOf(text) + shift)) + text.slice(indentOf(text))
       const problem = `${labelOf(own)} is ${indent === 0 ? 'not indented' : `indented by ${spaces(indent)}`}`
@@ -151,7 +157,8 @@ function promisingEdits(document: Document, near: number): Candidate[] {
   const columns = new Set([0, ...excerpt.flatMap((line) => [indentOf(line), keyColumn(line), keyColumn(line) + 2])])
   const steps = stepsIn(excerpt)
   const usualStep = steps.filter((step) => step === 4).length > steps.length / 2 ? 4 : 2
-  const followsText = (line: number): boolean => roles[line - 1] === 'block' || /\s[|>][-+]?$/.test(lines[line - 1] ?? '')
+  const followsText = (line: number): boolean =>
+    roles[line - 1] === 'block' || /\s[|>][-+]?$/.test(lines[line - 1] ?? '')
   const found: Candidate[] = []
   for (const line of suspects)
     for (const edit of [
@@ -176,7 +183,12 @@ function promisingEdits(document: Document, near: number): Candidate[] {
       const misread = followsText(line) ? Boolean(edit.isPunctuation) && isKey : !edit.isPunctuation && !isKey
       const uneven = after.filter((each) => indentOf(each) % 2 === 1).length
       const unusual = stepsIn(after).filter((step) => step !== usualStep).length
-      const rank = -fields * 1e9 + Number(misread && !isItem(lines[line]!)) * 1e8 + (uneven + unusual) * 1e6 + edit.count * 2 + Number(line !== near)
+      const rank =
+        -fields * 1e9 +
+        Number(misread && !isItem(lines[line]!)) * 1e8 +
+        (uneven + unusual) * 1e6 +
+        edit.count * 2 +
+        Number(line !== near)
       found.push({ edit, cost: schemaCost(result), rank })
     }
   return found.sort((a, b) => a.cost - b.cost || a.rank - b.rank)

@@ -5,7 +5,7 @@ import { pathsTo } from '../base/shape.ts'
 import { noBreakSpaces, typographicQuotes } from './characters.ts'
 import { entryNear, isCollection, objectsIn, valueOf, type Document, type SchemaViolation } from './document.ts'
 import { homesOf, missingDash, misspelling, schemaProblem, unspacedKeys } from './fields.ts'
-import { typeProblem } from './kinds.ts'
+import { strayed, typeProblem } from './kinds.ts'
 import { layoutMistake, type LayoutSearch } from './layout.ts'
 import type { Mistake } from './mistake.ts'
 import { indentOf, isContent } from './outline.ts'
@@ -69,6 +69,8 @@ function mayBeAccepted(object: Document, problem: SchemaViolation, base: readonl
   if (type === 'repeated') return true
   // `kubectl apply` drops nulls, and a patch may have directives such as `$patch`.
   if (type === 'unknown-field') return (!isCollection(node) && valueOf(node) === null) || key.startsWith('$')
+  // `kubectl apply` writes these two itself.
+  if (/^metadata\.(?:annotations|resourceVersion)$/.test(path)) return true
   const { builtIn, subresources = [] } = object.resource ?? {}
   if (builtIn || /^metadata\b/.test(path)) return false
   // The API server drops a custom resource's status before it validates, and tolerates what an update leaves unchanged.
@@ -79,8 +81,12 @@ function mayBeAccepted(object: Document, problem: SchemaViolation, base: readonl
 }
 
 /** Looks for the layout that hides an object's `apiVersion` or `kind`. */
-function hiddenType(document: Document, { entries, value }: Document, search: LayoutSearch): Mistake | undefined {
-  const nested = entries.find(({ key, parent }) => parent !== '' && /^(?:kind|apiVersion)$/.test(key) && !value[key])
+function hiddenType(document: Document, object: Document, search: LayoutSearch): Mistake | undefined {
+  const { entries, value } = object
+  const [missing, ...more] = ['apiVersion', 'kind'].filter((key) => !value[key])
+  const nested = more[0]
+    ? entries.find(({ key, parent }) => key === missing && parent)
+    : missing && strayed(object, missing)
   if (nested) return search(document, nested.line)
   const first = document.lines.findIndex(isContent)
   const isCut = indentOf(document.lines[first] ?? '') > 0 && !document.items
@@ -95,7 +101,8 @@ function ownMistake(object: Document, problem: SchemaViolation): Mistake | undef
     const isOwn = wanted.is === 'scalar' && (!isCollection(node) || key === 'matchLabels' || key === '')
     return isOwn ? schemaProblem(object, problem) : undefined
   }
-  if (problem.within.absent?.includes(problem.key)) return schemaProblem(object, problem)
+  const { absent, fields } = problem.within
+  if (absent?.includes(problem.key) || fields.has(problem.key)) return schemaProblem(object, problem)
   const typo = /^\w/.test(problem.key) ? misspelling(object, problem) : undefined
   const isFieldElsewhere = typo && object.resource && pathsTo(object.resource.shape(), problem.key).length > 0
   return isFieldElsewhere ? undefined : typo
@@ -124,11 +131,11 @@ function* schemaMistakes(document: Document, object: Document, examination: Exam
     const move = home && `${problem.parent} ${home.slice(0, -problem.key.length)}`
     if (move && moves.has(move)) continue
     const layout = search(document, problem.line)
-    if (layout) {
-      yield object.problems.every((each) => mayBeAccepted(object, each, base)) ? graded(layout) : layout
+    if (layout && !object.problems.every((each) => mayBeAccepted(object, each, base))) {
+      yield layout
       return true
     }
-    const mistake = graded(misspelling(object, problem) ?? schemaProblem(object, problem))
+    const mistake = graded(layout ?? misspelling(object, problem) ?? schemaProblem(object, problem))
     if (move && !mistake.level && !mistake.fix) moves.add(move)
     yield mistake
   }

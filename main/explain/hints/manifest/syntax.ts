@@ -6,7 +6,7 @@ import type { LayoutSearch } from './layout.ts'
 import type { Mistake } from './mistake.ts'
 import { closers, isContent, isQuote, outlineOf, type Opening } from './outline.ts'
 import { lineRange, lineStart } from './ranges.ts'
-import { fixTo, withLines } from './trial.ts'
+import { costOf, fixTo, withLines } from './trial.ts'
 
 const atLine = (document: Document, line: number, text: string): Mistake => ({
   type: 'syntax',
@@ -36,19 +36,24 @@ function closings(lines: readonly string[], { character, line, column, due, mism
   const other =
     end - 1 > column && isQuote(text.charAt(end - 1)) && text.indexOf(text.charAt(end - 1), column) === end - 1
   // Between brackets, the value may end before the line does.
-  const inside = [...text.slice(0, end).matchAll(/[,\]}]/g)].filter(({ index }) => index > column).slice(-4)
-  return [other ? closed(end - 1, end) : closed(end), ...inside.reverse().map(({ index }) => closed(index))]
+  const inside = [...text.slice(0, end).matchAll(/ ?[,\]}]/g)].map(({ index }) => index).filter((at) => at > column)
+  const ends = new Set([...inside.slice(0, 2), ...inside.slice(-2)])
+  return [other ? closed(end - 1, end) : closed(end), ...Array.from(ends, (at) => closed(at))]
 }
 
 function notClosed(document: Document, opening: Opening, text: string): Mistake {
   const { character, line, column, due } = opening
-  const repaired = closings(document.lines, opening).find((lines) => {
-    const { unclosed } = outlineOf(lines)
-    return (unclosed?.line ?? Infinity) > line && (withLines(document, lines).errorLine ?? Infinity) > due
-  })
-  const from = lineStart(document, line) + column
-  const fix = repaired && fixTo(document, repaired, `Add the closing ${code(closers[character]!)}`)
-  return { ...atLine(document, line, text), from, fix }
+  const [best, second] = closings(document.lines, opening)
+    .filter((lines) => (outlineOf(lines).unclosed?.line ?? Infinity) > line)
+    .map((lines) => withLines(document, lines))
+    .filter(({ errorLine }) => (errorLine ?? Infinity) > due)
+    .map((result) => ({ result, cost: costOf(result) }))
+    .sort((a, b) => a.cost - b.cost)
+  const mistake = { ...atLine(document, line, text), from: lineStart(document, line) + column }
+  if (!best) return mistake
+  const fix = fixTo(document, best.result.lines, `Add the closing ${code(closers[character]!)}`)
+  const isOnly = second?.cost !== best.cost || !isQuote(character)
+  return isOnly ? { ...mistake, fix } : { ...mistake, guess: fix.edits }
 }
 
 function unclosed(document: Document, errorLine: number): Mistake | undefined {
