@@ -148,7 +148,7 @@ spec:
   expect(marks(pet('port: http\nfree: {b: 1}\ninner: {apiVersion: v1, kind: A, metadata: {name: a}}'))).toEqual([])
   expect(marks(pet('aeg: 1\nfree: {a: 1}\nstatus: {a: 2}'))).toEqual(['26 aeg', '27 1', '28? 2'])
   expect(marks(definition.replace('age: {type: integer}', 'age: {type: array, items: {type: 5}}'))).toEqual(['17 5'])
-  expect(marks(pet('on: 1').replace('age:', '"on":'))).toEqual(['26 on'])
+  expect(marks(pet('on: 1').replace(' age:', ' "on":'))).toEqual(['26 on'])
   expect(marks(pet('').slice(definition.length))).toEqual(['2 Pet'])
 })
 

@@ -28,7 +28,7 @@ function shapeAt(shape: Shape | undefined, step: string): Shape | undefined {
 export function strayed({ entries, value, kinds }: Document, key: string): DocumentEntry | undefined {
   return entries.find((entry) => {
     if (entry.key !== key || entry.parent === '') return false
-    const { apiVersion, kind } = { ...value, [key]: entry.node.text }
+    const { apiVersion, kind }: Document['value'] = { ...value, [key]: entry.node.text }
     const resource = kinds.resources.find((each) => each.kind === kind && groupVersionOf(each) === apiVersion)
     const parent = entry.parent.split(/[.[]/).reduce(shapeAt, resource?.shape())
     return parent?.is === 'map' || (parent?.is === 'object' && !parent.fields.has(key))
