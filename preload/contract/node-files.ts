@@ -1,12 +1,4 @@
-import type { EditedFile } from './terminal-marks.ts'
-
-/** A `code --wait` that has not returned yet. */
-export interface EditorWait {
-  readonly id: number
-  readonly file: EditedFile
-  /** The object's text when `kubectl edit` began, also after kubectl has reopened a refused edit. */
-  readonly liveObject?: string | undefined
-}
+import type { EditedFile, EditorWait } from './terminal-marks.ts'
 
 /** The Editor's access to text files on a lab's nodes. Each call is a recorded input. An exam refuses them. */
 export interface NodeFileCalls {

@@ -87,6 +87,14 @@ export interface EditedFile {
   readonly isTemporary?: boolean | undefined
 }
 
+/** A `code --wait` that has not returned yet. */
+export interface EditorWait {
+  readonly id: number
+  readonly file: EditedFile
+  /** The object's text when `kubectl edit` began, also after kubectl has reopened a refused edit. */
+  readonly liveObject?: string | undefined
+}
+
 /** What happens at one point of the output. `shell` tells a shell's moments from those of one that it started. */
 export type Moment =
   /** The last row of a prompt starts here. `isContinued` is true for the later lines of one command. */

@@ -19,6 +19,7 @@ const harmless: Readonly<Record<string, string>> = {
   'experiments/traffic/TrafficPanel.vue traffic.remove': 'The cluster is not changed.',
   'learning/lessons/GuidePanel.vue lesson.discard': 'The guide was never begun.',
   'learning/quiz/DemonstrationPanel.vue lesson.restart': 'A demonstration runs by itself.',
+  'objects/editor/code-command.ts drafts.discard': 'Its command has ended, and Recently deleted keeps the text.',
   'objects/editor/drafts.ts drafts.remove': 'The draft was applied, saved or edited back to its base.',
   'shared/stores/debugger.ts debugger.removeBreakpoint': 'A breakpoint is a setting.',
   'shared/stores/lessons.ts lesson.removeCourse': 'Its files and progress stay.',

@@ -1,4 +1,4 @@
-import type { EditorWait } from '../../../preload/contract/node-files.ts'
+import type { EditorWait } from '../../../preload/contract/terminal-marks.ts'
 import type { Kernel } from '../../kernel/kernel.ts'
 import type { Scope } from '../../kernel/scope.ts'
 

@@ -48,6 +48,9 @@ const saveError = ref('')
 /** Set while the Save as form is open. */
 const newPath = ref<string>()
 const command = buildCommand('kubectl apply', [], { '-f': file?.path ?? '-' })
+const title = onNode
+  ? shortName({ ...props.source, name: file.isTemporary ? fileName(file) : file.path })
+  : shortName(props.source)
 const sentence = computed(() => {
   if (lab.remote) return `Draft. Applying it changes the real cluster ${lab.remote.context}.`
   if (!file && props.source.lab !== '' && props.source.lab !== lab.state?.name)
@@ -97,16 +100,9 @@ async function endWait(isCancelled: boolean): Promise<void> {
   await code.end(props.source, isCancelled).catch(reportFailure('The terminal still waits'))
 }
 
-async function settle(side: 'mine' | 'theirs'): Promise<void> {
+function keepMine(): void {
   editor.value?.edit()
-  if (side === 'mine') return void (await saveFile(conflict.value?.theirs ?? ''))
-  try {
-    await call('drafts.discard', props.source)
-    setDraft(props.source)
-    saveError.value = ''
-  } catch (error) {
-    toasts.failure('The draft was not discarded', error)
-  }
+  void saveFile(conflict.value?.theirs ?? '')
 }
 
 function cancel(): void {
@@ -156,9 +152,7 @@ watch(
 
 <template>
   <DocumentFrame
-    :title="
-      file?.isTemporary ? fileName(file) : onNode ? shortName({ ...source, name: file!.path }) : shortName(source)
-    "
+    :title="title"
     :sentence="sentence"
     @focusin="read"
     @keydown.ctrl.enter.exact="endWait(false)"
@@ -195,7 +189,7 @@ watch(
     <p v-else-if="readError && saved !== undefined" class="failure selectable" role="alert">
       The file cannot be read now. {{ readError }}
     </p>
-    <FileConflict v-if="conflict" v-bind="conflict" @keep-mine="settle('mine')" @take-theirs="settle('theirs')" />
+    <FileConflict v-if="conflict" v-bind="conflict" @keep-mine="keepMine" @take-theirs="editor?.discard()" />
     <DraftEditor
       v-if="saved !== undefined"
       ref="editor"

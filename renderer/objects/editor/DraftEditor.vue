@@ -186,7 +186,7 @@ async function discard(): Promise<void> {
 watch(text, review.close)
 watch(review.changes, () => busy.value || showRejections())
 onBeforeUnmount(() => (closed = true))
-defineExpose({ edit, review: openReview })
+defineExpose({ edit, discard, review: openReview })
 </script>
 
 <template>

@@ -12,7 +12,7 @@ import BreakableText from '../../shared/design/BreakableText.vue'
 import { useCodeCommand } from './code-command.ts'
 import DocumentPane from './DocumentPane.vue'
 import { draftKey, drafts, reloadDrafts, shortName, type DraftSource } from './drafts.ts'
-import { fileOf, sourceOf } from './file-source.ts'
+import { fileName, fileOf, sourceOf } from './file-source.ts'
 import { openManifest } from './new-manifest.ts'
 import { useOpenedFiles } from './opened-files.ts'
 import { usePictureTurn } from './picture-turn.ts'
@@ -61,6 +61,11 @@ const groups = computed(() => {
   ].filter(({ sources }) => sources.length > 0)
 })
 
+function labelOf(each: DraftSource): string {
+  const file = fileOf(each)
+  return file?.isTemporary ? fileName(file) : shortName(each)
+}
+
 function open(next: DraftSource): void {
   const file = fileOf(next)
   // A stored draft may have a second name for a file that has a draft already.
@@ -99,7 +104,7 @@ watch([openKey, () => drafts.size, () => shells.endedLines, () => lab.connected,
           :aria-current="draftKey(each) === openKey"
           @click="open(each)"
         >
-          <BreakableText :text="shortName(each)" />
+          <BreakableText :text="labelOf(each)" />
           <span v-if="each.lab && each.lab !== lab.state?.name" class="third">in lab {{ each.lab }}</span>
           <span v-else-if="group.title !== 'Drafts' && drafts.has(draftKey(each))" class="third"> unsaved</span>
         </button>

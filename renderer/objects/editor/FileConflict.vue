@@ -14,8 +14,8 @@ const lines = computed(() => diffLines(props.base, props.theirs ?? ''))
     <div class="question">
       <p v-if="theirs === null" role="alert">This file was deleted during your edit.</p>
       <p v-else role="alert">This file changed during your edit. Saving your version would undo this change:</p>
-      <button class="button" title="Your edit goes to Recently deleted" @click="$emit('takeTheirs')">
-        {{ theirs === null ? 'Leave it deleted' : 'Use the file’s version' }}
+      <button class="button" @click="$emit('takeTheirs')">
+        {{ theirs === null ? 'Leave it deleted…' : 'Use the file’s version…' }}
       </button>
       <button class="button" @click="$emit('keepMine')">Save my version</button>
     </div>

@@ -1,7 +1,6 @@
 import { defineStore } from 'pinia'
 import { computed, watch } from 'vue'
-import type { EditorWait } from '../../../preload/contract/node-files.ts'
-import type { Moment } from '../../../preload/contract/terminal-marks.ts'
+import type { EditorWait, Moment } from '../../../preload/contract/terminal-marks.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { useLatest } from '../../shared/bridge/stream.ts'
 import { useNavigation, type Place } from '../../shared/stores/navigation.ts'
@@ -85,10 +84,13 @@ export const useCodeCommand = defineStore('code-command', () => {
   watch(orphans, (all) => all.forEach((draft) => void retire(draft, draft.text)))
 
   watch(waits, (now, before) => {
-    for (const { file } of before.filter(({ id, file }) => file.isTemporary && !now.some((wait) => wait.id === id))) {
+    for (const { id, file, liveObject } of before) {
+      if (!file.isTemporary || now.some((wait) => wait.id === id)) continue
       const [source, key] = [sourceOf(file), keyOf({ file })]
-      const saved = contents.wasSaved(key) && !returned.has(key) && !drafts.has(key) && contents.texts.get(key)
-      if (saved) void retire(source, saved)
+      const text = contents.texts.get(key)
+      // The file itself holds an edit after a save, and when kubectl has reopened a refused one.
+      const isEdited = liveObject === undefined ? contents.wasSaved(key) : text !== liveObject
+      if (text && isEdited && !returned.has(key) && !drafts.has(key)) void retire(source, text)
       const { view, path } = navigation.place
       if (view === 'editor' && path[1] === source.name) navigation.open(origins.get(key)?.place ?? { view, path: [] })
     }

@@ -244,7 +244,7 @@ test('saves and applies a workspace file, and does not overwrite a change on dis
   expect(await changedLines()).toEqual(['-data:', '-  k: v'])
   writeFileSync(file, 'theirs')
   await press('Escape', 'Control+s')
-  await see('the file changed on disk')
+  await see('This file changed during your edit')
   await activate(button('Save as…'))
   await page.keyboard.type('mine.yaml\n')
   await button('mine.yaml').waitFor()

@@ -2,6 +2,7 @@ import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { nodeFileCalls } from '../../../main/cluster-thread/node-file-service.node.ts'
 import { installConveniences } from '../../../main/cluster/nodes/convenience-tools.ts'
 import { replayRun } from '../../../main/experiments/replay/replay.ts'
+import { hintedTerminal } from '../../../main/explain/hints/testing/hinted-terminal.ts'
 import { editorWaits } from '../../../main/node-commands/editor/editor-waits.ts'
 import { DirectoryInode } from '../../../main/node/runtime/files/inode.ts'
 import { adminShell } from '../support/admin-shell.ts'
@@ -96,6 +97,15 @@ describe('code', () => {
     installConveniences(root, { ...lab.cluster.options, exam: true })
     expect(root.names()).toEqual([])
   })
+})
+
+test('a hint names the file of its line, and offers code for another editor', async () => {
+  const type = hintedTerminal(lab.cluster)
+  const hintOf = async (line: string) => (await lab.settle(type(line, { cwd: '/srv/link' }))).hint
+  await ok(String.raw`printf 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndatta: {}\n' > /srv/real/typo.yaml`)
+  expect((await hintOf('kubectl apply -f typo.yaml')).place).toMatchObject({ line: 4, file: on('/srv/real/typo.yaml') })
+  expect((await hintOf('kubectl apply -f - < typo.yaml')).place).toEqual({ path: '-', line: 4 })
+  expect((await hintOf('gedit typo.yaml')).correction).toBe('code typo.yaml')
 })
 
 describe('the editor’s calls', () => {
