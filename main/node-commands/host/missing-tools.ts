@@ -7,6 +7,8 @@ const otherPackageManagers = 'brew yum dnf apk snap zypper pacman rpm choco wing
 const onComputer = ifInstalled('run it in a "This computer" tab, where it uses this lab')
 
 /** Suggested alternatives for tools that tutorials use but nodes do not have. */
+/** `code` is missing only in an exam. */
+const otherEditors = 'emacs code codium vscode subl gedit nvim pico notepad'
 const advice: Readonly<Record<string, string>> = {
   'minikube kind cloud-provider-kind': 'it is built into every node except empty machines, which have no cluster',
   'k3d k3s microk8s k0s kops eksctl vagrant multipass': 'this lab is already a cluster; skip the step and use kubectl',
@@ -30,7 +32,7 @@ const advice: Readonly<Record<string, string>> = {
   'grpcurl websocat': onComputer,
   'objdump readelf nm': 'programs have no machine code here; use strings or hexdump on other files',
   'tshark wireshark': 'use tcpdump, or packet-trace to follow a packet',
-  'emacs code gedit nvim pico': 'use vim or nano',
+  [otherEditors]: 'use vim or nano',
   'htop btop': 'use top, or kubectl top',
   python: 'use python3',
   htpasswd: 'run apt-get install apache2-utils, or use openssl passwd -apr1',
@@ -60,7 +62,7 @@ export function adviceFor(tool: string): string | undefined {
 
 /** Tools that a real node lacks too, where the advice is about the machine and not about a limit of the simulation. */
 const foreignTools =
-  /^(?:minikube|kind|k3[ds]|microk8s|k0s|kops|eksctl|vagrant|multipass|brew|yum|dnf|apk|zypper|pacman|rpm|choco|winget|scoop|python|htpasswd|bc|patch|unzip|psql|pg_isready|mysql|mariadb|redis-cli|[gs]etenforce|open|xdg-open)$/
+  /^(?:code|minikube|kind|k3[ds]|microk8s|k0s|kops|eksctl|vagrant|multipass|brew|yum|dnf|apk|zypper|pacman|rpm|choco|winget|scoop|python|htpasswd|bc|patch|unzip|psql|pg_isready|mysql|mariadb|redis-cli|[gs]etenforce|open|xdg-open)$/
 
 /** Runs in place of a missing command. It has no file, so `command -v` still reports it as missing. */
 export function missingTool(command: string): Program | undefined {
@@ -69,7 +71,10 @@ export function missingTool(command: string): Program | undefined {
   if (instead === undefined)
     return `${debianCommands} ${serverCommands}`.split(/\s+/).includes(tool) ? unsimulatedProgram : undefined
   return async (context) => {
-    const hint = (otherPackageManagers.split(' ').includes(tool) && alreadyInstalled(context)) || instead
+    const hint =
+      (otherPackageManagers.split(' ').includes(tool) && alreadyInstalled(context)) ||
+      (otherEditors.split(' ').includes(tool) && context.which('code') && 'use code, vim or nano') ||
+      instead
     if (foreignTools.test(tool)) await context.stderr.write(`${tool}: command not found; ${hint}\n`)
     else context.notSimulated(`the command ${tool}`, hint, { manual: 'differences.md#node-tools' })
     return 127

@@ -44,6 +44,9 @@ async function labWith(files: Record<string, string>) {
     code.take('t1', { type: 'edit', files: [{ file }] })
     const editor = show(Editor)
     await eventually(() => editor.get('.cm-content'))
+    await flushPromises()
+    // The user types the next command in the terminal.
+    editor.get('.cm-content').element.blur()
     return editor
   }
   return { calls, emit, open, first: lab.state.nodes[0] }

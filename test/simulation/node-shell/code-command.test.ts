@@ -91,6 +91,11 @@ describe('code', () => {
     expect(opened(terminal)).toEqual([])
   })
 
+  test('is offered in place of another editor, where it is installed', async () => {
+    expect(await fails('gedit a')).toContain('use code, vim or nano')
+    expect(await fails('PATH=/none; code a')).toBe('code: command not found; use vim or nano')
+  })
+
   test('is completed by Tab, and is not installed in an exam', async () => {
     expect(await (await login()).type('cod\t/srv/lat\t', 500)).toMatch(/code.*latin/s)
     const root = new DirectoryInode()
@@ -99,13 +104,12 @@ describe('code', () => {
   })
 })
 
-test('a hint names the file of its line, and offers code for another editor', async () => {
+test('a hint names the file of its line', async () => {
   const type = hintedTerminal(lab.cluster)
   const hintOf = async (line: string) => (await lab.settle(type(line, { cwd: '/srv/link' }))).hint
   await ok(String.raw`printf 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndatta: {}\n' > /srv/real/typo.yaml`)
   expect((await hintOf('kubectl apply -f typo.yaml')).place).toMatchObject({ line: 4, file: on('/srv/real/typo.yaml') })
   expect((await hintOf('kubectl apply -f - < typo.yaml')).place).toEqual({ path: '-', line: 4 })
-  expect((await hintOf('gedit typo.yaml')).correction).toBe('code typo.yaml')
 })
 
 describe('the editor’s calls', () => {

@@ -9,7 +9,6 @@ import { kubectlTree } from '../kubectl/run.ts'
 import { subcommandOf } from '../../../api/machinery/flags/reading.ts'
 import { displacedKubectl } from '../kubectl/kubectl.ts'
 
-const otherEditors = /^(?:vscode|codium|code-insiders|cursor|subl|gedit|kate|emacs|notepad(?:\.exe)?)$/
 const clusterTools = ['kubectl', 'helm', 'kubeadm', 'crictl', 'etcdctl', 'systemctl']
 
 /** Finds a placeholder such as `<pod-name>`, copied from a manual, which the shell reads as two redirections. */
@@ -36,11 +35,6 @@ export function unknownProgram(scene: Scene): Advice | Promise<Advice> | undefin
   if (clusterTools.includes(name))
     return state(
       `${code(name)} is not installed on ${code(machine)}, or it is not in the ${code('PATH')}. Install it, or check the ${code('PATH')}`,
-    )
-  if (otherEditors.test(name) && programs.includes('code'))
-    return syntax(
-      `${problem}. Use ${code('code')} for the editor in this window, or ${code('vim')} or ${code('nano')}`,
-      argv.with(0, 'code'),
     )
   const later = argv.findIndex((word) => clusterTools.includes(word))
   if (later > 0) {
