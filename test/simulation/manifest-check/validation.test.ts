@@ -162,6 +162,7 @@ test.each<[string, string, string[]]>([
     pod('name: solo', '    workingDir: /a', '  hostname: b').replace('nginx', 'httpd'),
     ['error immutable: workingDir: /a', 'error immutable: hostname: b'],
   ],
+  ['a selector without a value', fresh.replace('app: fresh', 'app:'), ['error invalid: app:']],
   ['nothing that admission added to a live pod', pod('name: solo'), []],
   ['nothing that the live object supplies', object('v1 Namespace', 'name: default, labels: {a: b}', ''), []],
   [

@@ -1,5 +1,6 @@
 /** Says why the API server found an object invalid, from its kind's rules and the stored object. */
 import type { LabelSelector, PodSpec } from '../../../api/generated/types.ts'
+import { sortedJson } from '../../../api/machinery/codec/sorted-json.ts'
 import { jsonEqual } from '../../../api/machinery/equality.ts'
 import type { FieldError } from '../../../api/machinery/field-error.ts'
 import { isObject, setOwn } from '../../../api/machinery/json-value.ts'
@@ -64,6 +65,13 @@ function shapeAt(shape: Shape, step: string): Shape {
   return (shape.is === 'object' && shape.fields.get(step)?.()) || anyShape
 }
 
+/** Whether two lists can be compared item by item. A patch moves an item whose merge key has changed. */
+function linesUp(before: readonly unknown[], after: readonly unknown[]): boolean {
+  if (before.length !== after.length) return false
+  const known = new Set(before.filter(isObject).map(sortedJson))
+  return after.every((item, at) => jsonEqual(item, before[at]) || !known.has(sortedJson(item)))
+}
+
 /** Finds the deepest fields under `field` that differ. Skips the fields that `isFree` accepts. */
 function* changes(
   before: unknown,
@@ -72,7 +80,7 @@ function* changes(
   isFree: (field: string) => boolean,
 ): Generator<string, undefined> {
   if (jsonEqual(before ?? null, after ?? null) || isFree(field)) return
-  const isList = Array.isArray(before) && Array.isArray(after) && before.length === after.length
+  const isList = Array.isArray(before) && Array.isArray(after) && linesUp(before, after)
   if (!isList && !(isObject(before) && isObject(after))) return void (yield field)
   // A list item with another name is another item, whatever else differs.
   if (field.endsWith(']') && childOf(before, 'name') !== childOf(after, 'name')) return void (yield `${field}.name`)

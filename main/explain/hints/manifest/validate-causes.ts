@@ -69,7 +69,10 @@ export function rootCauses(document: Document, places: Places, all: readonly Cau
   const refused = document.problems.filter(({ type }) => type !== 'repeated')
   const stands = (cause: Cause): boolean =>
     (isWhole && refused.length === 0) ||
-    (isExact(cause) && !isLostMount(cause) && !refused.some(({ path }) => isWithin(cause.entry?.path ?? '', path)))
+    (isExact(cause) &&
+      (isWhole || cause.entry?.node.text !== '') &&
+      !isLostMount(cause) &&
+      !refused.some(({ path }) => isWithin(cause.entry?.path ?? '', path)))
   const seen = new Set<string>()
   return all
     .filter((cause) => stands(cause) && !all.some((other) => other !== cause && followsFrom(cause, other)))

@@ -9,6 +9,7 @@ import { parseQuantity } from '../../../api/machinery/quantity.ts'
 import { quantitiesEqual } from '../../../api/machinery/equality.ts'
 import { sortedJson } from '../../../api/machinery/codec/sorted-json.ts'
 import { targetOf } from '../../../api/machinery/codec/yaml-values.ts'
+import { only } from '../base/advice.ts'
 import { isCollection, valueOf, type Document, type DocumentEntry } from './document.ts'
 import { childOf, fieldBelow, stepsOf, valueAt } from './invalid.ts'
 
@@ -154,6 +155,10 @@ export class Places {
     const { entry, part } = own
     const value: unknown = Array.isArray(badValue) && badValue.length === 1 ? badValue[0] : badValue
     const isScalar = typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean'
+    // kubectl drops a field without a value, which leaves its parent empty.
+    const leaf =
+      entry && part === 'value' && !isScalar && only(this.within(entry).filter(({ node }) => !isCollection(node)))
+    if (leaf && valueOf(leaf.node) === null) return { ...own, entry: leaf }
     if (!entry || !isScalar || type === 'FieldValueTooMany') return own
     if (part === 'value' && textOf(entry) !== undefined)
       return entry.key === value && value !== '' && !holds(entry, value) ? atKey(entry) : own
@@ -165,7 +170,7 @@ export class Places {
     return (hasValue ? found : undefined) ?? own
   }
 
-  /** For a list that has grown, finds the first item that `old` does not have. */
+  /** For a list that has changed as a whole, finds the first item that `old` does not have. */
   ofChange(object: KubeObject, old: KubeObject, field: string): Place {
     const [before, after] = [valueAt(old, field), valueAt(object, field)]
     if (!Array.isArray(before) || !Array.isArray(after)) return this.ofField(object, field)
