@@ -21,7 +21,7 @@ import { newErrors, roundAmounts } from '../../../control-plane/apiserver/regist
 import type { DiscoveredResource } from './cluster-state.ts'
 
 /** Adds to a defaulted object what admission and allocation would add, and returns the errors that they find. */
-export type Completion = (kind: Kind, object: KubeObject, old: KubeObject | undefined) => readonly FieldError[]
+export type AdmissionCompletion = (kind: Kind, object: KubeObject, old: KubeObject | undefined) => readonly FieldError[]
 
 export interface Validated {
   /** As validation saw it, with its defaults. */
@@ -74,7 +74,7 @@ function decoded(kind: Kind, value: unknown): KubeObject {
 }
 
 /** Validates a value as a new object, or as an update of the stored object `old`. Throws DecodeError. */
-export function validate(kind: Kind, value: unknown, old?: KubeObject, complete?: Completion): Validated {
+export function validate(kind: Kind, value: unknown, old?: KubeObject, complete?: AdmissionCompletion): Validated {
   const { namespaced, release } = kind
   const strategy = { ...storedKind(kind).strategy, ...kind.storedAs?.rules }
   const precedent = old && { object: old, strategy }

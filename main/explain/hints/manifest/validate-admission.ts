@@ -38,7 +38,7 @@ import {
 import { Random } from '../../../kernel/random.ts'
 import { code } from '../base/advice.ts'
 import type { ClusterState } from '../base/cluster-state.ts'
-import { servedKind, type Completion } from '../base/validation.ts'
+import { servedKind, type AdmissionCompletion } from '../base/validation.ts'
 import { valueAt } from './invalid.ts'
 
 /** It has no request context, which the plugins and matchers used here do not read. */
@@ -120,7 +120,7 @@ function allocate(cluster: ClusterState, service: Service, old: Service | undefi
 }
 
 export const completionIn =
-  (cluster: ClusterState): Completion =>
+  (cluster: ClusterState): AdmissionCompletion =>
   (kind, object, old) => {
     if (kind.group === '' && kind.kind === 'Pod') admitPod(cluster, attributesOf(kind, object, old))
     return kind.group === '' && kind.kind === 'Service' ? allocate(cluster, object as Service, old as Service) : []

@@ -3,25 +3,25 @@ import type { FieldError } from '../../../api/machinery/field-error.ts'
 import { nearestName } from '../../../api/machinery/nearest-name.ts'
 import type { Document } from './document.ts'
 import { unspacedKeys } from './fields.ts'
-import { isWithin, textOf, type Place, type Places } from './validate-place.ts'
+import { isWithin, textOf, type EntryPlace, type Places } from './validate-place.ts'
 
-export interface Cause extends Place {
+export interface ErrorCause extends EntryPlace {
   readonly error: FieldError
   /** Set if the error is about a change to the live object: the field that has changed. */
   readonly changed?: string
 }
 
-const isMismatch = ({ error }: Cause): boolean =>
+const isMismatch = ({ error }: ErrorCause): boolean =>
   /^spec\.template\.metadata\.labels$/.test(error.field) && error.detail.includes('does not match template')
 
-const isLostMount = ({ error }: Cause): boolean =>
+const isLostMount = ({ error }: ErrorCause): boolean =>
   /\.volume(?:Mount|Device)s\[\d+\]\.name$/.test(error.field) && error.type === 'FieldValueNotFound'
 
 /** Whether it stands on one written value or key. */
-const isExact = ({ entry, part }: Place): boolean =>
+const isExact = ({ entry, part }: EntryPlace): boolean =>
   entry !== undefined && (part === 'key' || (part === 'value' && textOf(entry) !== undefined))
 
-function followsFrom(cause: Cause, other: Cause): boolean {
+function followsFrom(cause: ErrorCause, other: ErrorCause): boolean {
   if (isMismatch(cause))
     return !isMismatch(other) && /^spec\.(?:selector|template\.(?:metadata\.)?labels)/.test(other.error.field)
   // Validation leaves an invalid volume out of those that can be mounted.
@@ -39,7 +39,7 @@ function followsFrom(cause: Cause, other: Cause): boolean {
 }
 
 /** Moves a mismatch of selector and template to the label that differs, on the side that the object's labels oppose. */
-function atDifferingLabel(places: Places, cause: Cause): Cause {
+function atDifferingLabel(places: Places, cause: ErrorCause): ErrorCause {
   const selector = places.at('spec.selector.matchLabels') ?? places.at('spec.selector')
   for (const wanted of selector ? places.childrenOf(selector) : []) {
     const [given, own] = ['spec.template.metadata', 'metadata'].map((at) => places.at(`${at}.labels.${wanted.key}`))
@@ -63,11 +63,11 @@ function atDifferingLabel(places: Places, cause: Cause): Cause {
   return cause
 }
 
-export function rootCauses(document: Document, places: Places, all: readonly Cause[]): Cause[] {
+export function rootCauses(document: Document, places: Places, all: readonly ErrorCause[]): ErrorCause[] {
   // A field that is unknown or lacks its space is dropped, which can break any rule but one about another written value.
   const isWhole = unspacedKeys(document).length === 0
   const refused = document.problems.filter(({ type }) => type !== 'repeated')
-  const stands = (cause: Cause): boolean =>
+  const stands = (cause: ErrorCause): boolean =>
     (isWhole && refused.length === 0) ||
     (isExact(cause) &&
       (isWhole || cause.entry?.node.text !== '') &&

@@ -13,7 +13,7 @@ import { only } from '../base/advice.ts'
 import { isCollection, valueOf, type Document, type DocumentEntry } from './document.ts'
 import { childOf, fieldBelow, stepsOf, valueAt } from './invalid.ts'
 
-export interface Place {
+export interface EntryPlace {
   /** Undefined for the object as a whole. */
   readonly entry: DocumentEntry | undefined
   /** `missing`: the entry is the parent of a field that the document does not have. */
@@ -52,7 +52,7 @@ export const textOf = ({ node }: DocumentEntry): string | undefined =>
 const fieldOf = (entry: DocumentEntry | undefined): string =>
   entry?.keyNode ? fieldBelow(entry.parent, entry.key) : (entry?.path ?? '')
 
-const atKey = (entry: DocumentEntry): Place => ({ entry, part: 'key', field: entry.parent })
+const atKey = (entry: DocumentEntry): EntryPlace => ({ entry, part: 'key', field: entry.parent })
 
 function holds(entry: DocumentEntry, value: string | number | boolean): boolean {
   const text = textOf(entry)
@@ -130,7 +130,7 @@ export class Places {
   }
 
   /** Finds a value, or a key, in or near an entry. `name` is the field that the error names. */
-  #holder(start: DocumentEntry, value: string | number | boolean, name: string): Place | undefined {
+  #holder(start: DocumentEntry, value: string | number | boolean, name: string): EntryPlace | undefined {
     let scope: DocumentEntry | undefined = start
     for (let up = 0; scope && up <= (value === '' ? 0 : ancestorsMax); up++, scope = this.at(scope.parent)) {
       const entries = this.within(scope)
@@ -144,13 +144,13 @@ export class Places {
     return undefined
   }
 
-  ofField(object: KubeObject, field: string): Place {
+  ofField(object: KubeObject, field: string): EntryPlace {
     const { entry, rest } = this.#follow(object, field)
     const path = rest.reduce((above, step) => fieldBelow(above, step, /^\d+$/.test(step)), fieldOf(entry))
     return { entry, part: rest.length > 0 ? 'missing' : 'value', field: path }
   }
 
-  ofError(object: KubeObject, { field, type, badValue }: FieldError): Place {
+  ofError(object: KubeObject, { field, type, badValue }: FieldError): EntryPlace {
     const own = this.ofField(object, field)
     const { entry, part } = own
     const value: unknown = Array.isArray(badValue) && badValue.length === 1 ? badValue[0] : badValue
@@ -171,7 +171,7 @@ export class Places {
   }
 
   /** For a list that has changed as a whole, finds the first item that `old` does not have. */
-  ofChange(object: KubeObject, old: KubeObject, field: string): Place {
+  ofChange(object: KubeObject, old: KubeObject, field: string): EntryPlace {
     const [before, after] = [valueAt(old, field), valueAt(object, field)]
     if (!Array.isArray(before) || !Array.isArray(after)) return this.ofField(object, field)
     const known = new Set(before.map((item) => sortedJson(item)))

@@ -21,7 +21,7 @@ export interface Sending {
   readonly base: readonly Document[]
 }
 
-export interface Request {
+export interface SentObject {
   /** The document's object, or the live object with the document's patch. */
   readonly value: KubeObject
   /** The live object, in the form that the kind's strategy takes. Undefined for a new object. */
@@ -64,7 +64,7 @@ function patched(kind: Kind, live: JsonObject, wanted: JsonObject, base: JsonObj
   return applyMergePatch(live, createThreeWayMergePatch(original, modified, live))
 }
 
-export function requestFor(cluster: ClusterState, kind: Kind, document: JsonObject, sending: Sending): Request {
+export function requestFor(cluster: ClusterState, kind: Kind, document: JsonObject, sending: Sending): SentObject {
   const { namespace: own, ...metadata } = (document as unknown as Partial<KubeObject>).metadata ?? { name: '' }
   const namespace = kind.namespaced ? own || sending.namespace : ''
   const wanted = { ...document, metadata: namespace ? { ...metadata, namespace } : metadata }

@@ -11,9 +11,9 @@ import type { Document } from './document.ts'
 import { explainError, immutableFields, immutableText, updateOnlyTest, type InvalidField } from './invalid.ts'
 import { keyRange, rangeOf, scalarFix, valueRange } from './ranges.ts'
 import { completionIn, mutatorOf, portRangeErrors } from './validate-admission.ts'
-import { rootCauses, type Cause } from './validate-causes.ts'
-import { Places, textOf, type Place } from './validate-place.ts'
-import { identityOf, requestFor, type Request, type Sending } from './validate-request.ts'
+import { rootCauses, type ErrorCause } from './validate-causes.ts'
+import { Places, textOf, type EntryPlace } from './validate-place.ts'
+import { identityOf, requestFor, type SentObject, type Sending } from './validate-request.ts'
 
 /** Explaining an error can take another validation, so these limits keep a check linear. */
 const errorsMax = 200
@@ -27,7 +27,7 @@ const admissionKinds = /^(?:LimitRange|Mutating(?:WebhookConfiguration|Admission
 
 const dataKinds = /^(?:PersistentVolume(?:Claim)?|CustomResourceDefinition)$/
 
-function rangeAt(document: Document, { entry, part }: Place): TextRange {
+function rangeAt(document: Document, { entry, part }: EntryPlace): TextRange {
   if (!entry) return rangeOf(document, '')
   return part === 'value' ? valueRange(document, entry) : keyRange(document, entry)
 }
@@ -37,7 +37,7 @@ function doubtAbout(
   cluster: ClusterState,
   { value: own, resource }: Document,
   kind: Kind,
-  { value, old }: Request,
+  { value, old }: SentObject,
   sending: Sending,
   others: readonly Document[],
 ): string | undefined {
@@ -78,7 +78,7 @@ function mistakesIn(
 
   const places = new Places(document)
   const isUpdateOnly = old ? updateOnlyTest(validate(kind, object, undefined, complete).errors) : () => false
-  const causesOf = (error: FieldError): Cause[] => {
+  const causesOf = (error: FieldError): ErrorCause[] => {
     if (!old || !isUpdateOnly(error) || uncertain.includes(error)) return [{ ...places.ofError(object, error), error }]
     const fields = kind.custom || kind.storedAs ? [] : immutableFields(resource, object, old, error, changesMax)
     return (fields.length > 0 ? fields : [error.field]).map((changed) => ({
