@@ -12,11 +12,14 @@ const unknown = { type: '', required: false, description: 'Not in the schema.' }
 let state: EditorState
 
 async function update(): Promise<void> {
-  const { apiVersion, kind, parents, key } = cursorContext(state.doc, state.selection.main.head)
+  const asked = state
+  const { apiVersion, kind, parents, key } = cursorContext(asked.doc, asked.selection.main.head)
   const path = key ? [...parents, key] : [...parents]
   // Keys of a map, such as labels, have no schema, so this falls back to the map's description.
   for (; path.length > 0; path.pop()) {
     const fields = await props.schemas.fields(apiVersion, kind, path.slice(0, -1))
+    // The cursor moved while the schema loaded.
+    if (asked !== state) return
     if (fields.length === 0) continue
     help.value = { ...(fields.find(({ name }) => name === path.at(-1)) ?? unknown), name: path.join('.') }
     return

@@ -252,6 +252,18 @@ defineExpose({ focus })
   .mistake {
     min-height: 0;
   }
+  /* Here the note grows downwards, and the steps must stay under the pointer. */
+  .mistake :deep(.actions) {
+    display: contents;
+  }
+  .mistake :deep(.steps) {
+    order: -1;
+    margin-block: -4px;
+  }
+  .mistake :deep(.fix) {
+    flex: none;
+    align-self: start;
+  }
   .field-help {
     flex: 1 1 0;
     min-height: 0;
