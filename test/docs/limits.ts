@@ -70,6 +70,8 @@ import * as study from '../../preload/contract/study.ts'
 import * as filesTab from '../../preload/contract/topics/container-files.ts'
 import * as traffic from '../../preload/contract/traffic.ts'
 import * as editor from '../../renderer/objects/editor/manifest.ts'
+import * as manifestCheck from '../../main/explain/hints/manifest/check.ts'
+import * as hintManifests from '../../main/explain/hints/manifest/manifests.ts'
 import * as logTab from '../../renderer/objects/inspector/logs/log-buffer.ts'
 import * as watchLog from '../../renderer/shared/api/watch-log.ts'
 import { standardSpec, workersMax } from '../../main/cluster/spec/spec.ts'
@@ -255,6 +257,7 @@ until the lab stops. It does not remember changes of mode or owner.
 | What | Limit |
 | --- | --- |
 | A manifest in the editor | ${size(editor.charactersMax)} and ${count(editor.objectsMax)} objects |
+| The editor's check | ${size(hintManifests.manifestBytesMax)} and ${count(manifestCheck.mistakesMax)} mistakes |
 | The Logs tab | ${count(logTab.linesMax)} lines, from the last ${count(unexported.logTail)} of up to ${count(unexported.logStreams)} containers. Its search reads their whole logs. |
 | Port forwards | ${count(forwards.forwardsMax)} |
 | The picture of [Devices](objects.md#devices) | ${count(unexported.lanes)} nodes a page, ${count(unexported.deviceRequests)} requests for each node, and ${count(unexported.devicePods)} pods and ${count(unexported.devices)} devices in a row. A count opens the rest. |

@@ -119,6 +119,8 @@ objects/inspect-an-object: see the logs of a pod, logs of a crashed container, v
   history of an object, previous logs, actions menu, details of a pod, who set each field
 objects/create-and-edit-yaml: yaml editor, edit a deployment in the gui, create an object without kubectl,
   change a manifest in the window, review and apply, dry run diff, create button
+objects/mistakes-and-refusals: validate my yaml, lint a manifest, red underline, why is my yaml refused
+objects/edit-a-file-from-the-prompt: code command, vs code, edit a file without vim, kube_editor, kubectl edit in the window
 objects/field-reference: look up a yaml field, kubectl explain, api reference
 objects/open-a-file: drag a file onto the window, apply my own yaml file, load a manifest, open a kustomization
 objects/paste-a-manifest: paste yaml from the clipboard
