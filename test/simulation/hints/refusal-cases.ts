@@ -156,6 +156,11 @@ export const refusalCases: Readonly<Record<string, RefusalCase>> = {
     type: 'wrong-type',
     names: '"5"',
   },
+  'a number in a Secret': {
+    text: `${head('Secret', 'a')}stringData: {pin: 90210471} #!\n`,
+    type: 'wrong-type',
+    names: 'stringData.pin',
+  },
   'a wrong unit': {
     text: deployment('web', 'replicas: 0', 'resources: {limits: {memory: 128MB}} #!'),
     isPatch: true,

@@ -97,7 +97,7 @@ test.each(Object.entries(refusalCases))('%s', async (_, each) => {
       expect(mistake, way).toMatchObject({ type: each.type ?? 'refused', serverMessage: refusal.status.message })
       expect(text.slice(mistake.from, mistake.to), way).toMatch(/^.+$/)
       expect(mistake.text, way).not.toMatch(dump)
-      expect(mistake.text, way).not.toContain('hunter2')
+      expect(mistake.text, way).not.toMatch(/hunter2|90210471/)
       expect(mistake.text.length, way).toBeLessThan(330)
     }
   }

@@ -105,7 +105,8 @@ function reasonsOf(cluster: ClusterState, document: Document, namespace: string,
   const place = placeReason(cluster, document, namespace, refusal)
   if (place) return [byCluster(place)]
   const { write, status } = refusal
-  if (write?.object && document.resource) return rejectedFields(cluster, document, document.resource, write).map(byValidation)
+  if (write?.object && document.resource)
+    return rejectedFields(cluster, document, document.resource, write).map(byValidation)
   // A patch that cannot be decoded is reported as an invalid field named `patch`.
   const causes = (status.details?.causes ?? []).filter(({ field }) => field && field !== 'patch')
   return causes.slice(0, errorsMax).flatMap((cause) => {

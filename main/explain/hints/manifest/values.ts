@@ -48,7 +48,8 @@ function wrongScalar(document: Document, problem: WrongType, wanted: ScalarShape
     return { text: `${code(path)} must be a date and time. Write it like \`2025-01-31T12:00:00Z\`` }
   if (wanted.type === 'string') {
     const fix = scalarFix(document, { ...node, kind: node.kind === 'plain' ? 'string' : node.kind }, text, 'Add quotes')
-    return { text: `${must}. Put the value in quotes, as in ${code(`"${text}"`)}`, fix }
+    const example = document.resource?.kind === 'Secret' ? '' : `, as in ${code(`"${text}"`)}`
+    return { text: `${must}. Put the value in quotes${example}`, fix }
   }
   const unquoted = resolvePlain(text)
   if (kind === 'string' && unquoted !== null && String(unquoted) === text && accepts(wanted, unquoted))
