@@ -70,6 +70,11 @@ const exceptions: readonly { paths: readonly string[]; names: readonly string[];
     names: ['looksMistyped', 'notInCatalogue'],
     reason: 'It decides whether to offer a download.',
   },
+  {
+    paths: ['main/explain/hints/manifest/refusal-'],
+    names: ['admissionRefusalIn', 'causeDetailIn', 'denialReasonIn', 'deniedAccessIn', 'isAllocatedIn'],
+    reason: 'It reads the Status of one refused write, which has stored nothing that could have a finding.',
+  },
 ]
 
 function checksIn(text: string): string[] {
