@@ -34,6 +34,7 @@ const key = draftKey(props.source)
 const draft = computed(() => drafts.get(key))
 const file = fileOf(props.source)
 const onNode = file !== undefined && props.source.type === 'node-file'
+const isLessonFile = (): boolean => file !== undefined && lesson.state?.files?.includes(file.path) === true
 const { content, readError, wasDeleted, kind, refusals, read } = useFollowedFile(props.source)
 const firstBase = draft.value?.base
 const saved = computed(() => (content.value === undefined ? firstBase : (content.value ?? '')))
@@ -64,6 +65,8 @@ const sentence = computed(() => {
 
 /** Resolves with whether the file was saved. `overwrites` is the other side of a conflict. */
 async function saveFile(overwrites?: string): Promise<boolean> {
+  // Until a read succeeds, the editor would go back to the draft's base after the save.
+  if (content.value === undefined) await read()
   try {
     await contents.save(props.source, overwrites)
     saveError.value = ''
@@ -119,7 +122,7 @@ function discarded(): void {
 
 function showApplied(objects: readonly ApiObject[]): void {
   // A lesson checks the file as well as the object.
-  if (onNode && draft.value) save()
+  if ((onNode || isLessonFile()) && draft.value) save()
   if (file || draft.value) return
   // The first object is the subject, and the rest serve it. Only these two kinds must come before their subject.
   const subject = objects.find(({ kind }) => !['Namespace', 'CustomResourceDefinition'].includes(kind ?? ''))
@@ -139,7 +142,7 @@ async function arrive(): Promise<void> {
   await nextTick()
   line.value = wanted?.line
   // A lesson's step opens its file unasked, perhaps while the learner types a command.
-  if (!wanted && lesson.state?.files?.includes(file?.path ?? '') && document.activeElement?.closest('.xterm')) return
+  if (!wanted && isLessonFile() && document.activeElement?.closest('.xterm')) return
   // The Editor's code and the file both take time to load.
   if (!navigation.hasMovedOn()) editor.value?.edit()
 }

@@ -8,8 +8,8 @@ import { useLab } from '../../shared/stores/lab.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
 import CommandHint from '../../shared/components/CommandHint.vue'
+import { code } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
-import { vFocus } from '../../shared/design/v-focus.ts'
 import { askFirst, waysBack } from '../../shared/stores/confirmation.ts'
 import { useApplyCommand } from './apply-command.ts'
 import { ApplyError } from './apply.ts'
@@ -58,6 +58,7 @@ const toasts = useToasts()
 const discovery = useDiscovery()
 const root = useTemplateRef('root')
 const editor = useTemplateRef('editor')
+const applyButton = useTemplateRef('applyButton')
 
 const key = draftKey(props.source)
 const text = useDraftText(props.source, () => props.saved)
@@ -73,6 +74,8 @@ const allRefusals = computed(() => [...(props.refusals ?? []), ...ownRefusals.va
 const failure = ref('')
 const busy = ref(false)
 let closed = false
+/** What had the focus when the last review or apply began. */
+let askedFrom: Element | null = null
 
 const offline = computed(() => !lab.connected || !['ready', 'degraded'].includes(lab.state?.phase ?? ''))
 const editsObject = computed(() => props.source.type === 'object' && props.source.lab === lab.state?.name)
@@ -95,6 +98,17 @@ function edit(): void {
   void nextTick(() => editor.value?.focus())
 }
 
+/** An answer can come while the user types elsewhere, where an Enter must not reach Apply, nor a key the text. */
+function mayTakeFocus(): boolean {
+  const focused = document.activeElement
+  return focused === document.body || focused === askedFrom || root.value?.contains(focused) === true
+}
+
+function endReview(): void {
+  if (mayTakeFocus()) edit()
+  else review.close()
+}
+
 function leaveReview(): void {
   failure.value = ''
   edit()
@@ -102,9 +116,7 @@ function leaveReview(): void {
 
 /** Returns to the text, and shows each error on its line. */
 async function showErrors(sent: string, failures: readonly Failure[]): Promise<void> {
-  // A review can be refused while the user works elsewhere, because it follows the live objects.
-  if (document.activeElement === document.body || root.value?.contains(document.activeElement)) edit()
-  else review.close()
+  endReview()
   const question = { text: sent, namespace: namespace.value, base: base.value }
   const placed = await Promise.all(failures.map(({ error, object }) => placeError(question, error, object)))
   // The lines refer to the text that was sent.
@@ -123,6 +135,7 @@ async function showRejections(): Promise<void> {
 async function attempt(work: (sent: string) => Promise<void>): Promise<void> {
   if (busy.value || offline.value || !canReview.value) return
   const sent = text.value
+  askedFrom = document.activeElement
   busy.value = true
   failure.value = ''
   ownRefusals.value = []
@@ -160,7 +173,7 @@ const submit = (): Promise<void> =>
     if (objects.some(({ kind }) => kind === 'CustomResourceDefinition')) await discovery.refresh()
     // Only object and new-manifest drafts are cleared. A file's draft, or another lab's, is still unsaved.
     if ((editsObject.value || props.source.type === 'new') && drafts.get(key)?.text === sent) setDraft(props.source)
-    edit()
+    endReview()
     emit('applied', objects)
   })
 
@@ -168,7 +181,7 @@ async function discard(): Promise<void> {
   const confirmed = await askFirst({
     title: 'Discard the draft?',
     action: 'Discard',
-    text: `This deletes your unsaved edits of \`${props.source.name}\`.`,
+    text: `This deletes your unsaved edits of ${code(props.source.name)}.`,
     wayBack: unstored.get(key) ? waysBack.none : waysBack.trash,
   })
   if (!confirmed) return
@@ -185,6 +198,7 @@ async function discard(): Promise<void> {
 
 watch(text, review.close)
 watch(review.changes, () => busy.value || showRejections())
+watch(applyButton, (button) => mayTakeFocus() && button?.focus(), { flush: 'post' })
 onBeforeUnmount(() => (closed = true))
 defineExpose({ edit, discard, review: openReview })
 </script>
@@ -217,7 +231,7 @@ defineExpose({ edit, discard, review: openReview })
       <CommandHint v-if="canApply && shownCommand" class="command" :command="shownCommand" />
       <div v-if="changes" class="buttons">
         <button class="button" @click="leaveReview">Back to editing</button>
-        <button v-focus class="button primary" :disabled="offline" @click="submit">
+        <button ref="applyButton" class="button primary" :disabled="offline" @click="submit">
           {{ busy ? 'Applying…' : 'Apply' }}
         </button>
       </div>

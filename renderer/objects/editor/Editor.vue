@@ -68,9 +68,11 @@ function labelOf(each: DraftSource): string {
 
 function open(next: DraftSource): void {
   const file = fileOf(next)
+  const named = file && sourceOf(file)
   // A stored draft may have a second name for a file that has a draft already.
-  if (file && draftKey(sourceOf(file)) === draftKey(next)) navigation.go('editor', next.type, next.name)
-  else navigation.go('editor', 'draft', draftKey(next))
+  if (!named || (drafts.has(draftKey(next)) && draftKey(named) !== draftKey(next)))
+    navigation.go('editor', 'draft', draftKey(next))
+  else navigation.go('editor', named.type, named.name)
 }
 
 async function list(): Promise<void> {

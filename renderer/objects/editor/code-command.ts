@@ -6,6 +6,7 @@ import { useLatest } from '../../shared/bridge/stream.ts'
 import { useNavigation, type Place } from '../../shared/stores/navigation.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
+import { freeName } from '../../shell/labs/labs.ts'
 import { draftKey, drafts, setDraft, type DraftSource } from './drafts.ts'
 import { useFileContents } from './file-contents.ts'
 import { fileName, fileOf, sourceOf } from './file-source.ts'
@@ -64,7 +65,7 @@ export const useCodeCommand = defineStore('code-command', () => {
     const key = draftKey(source)
     if (retiring.has(key)) return
     retiring.add(key)
-    const kept: DraftSource = { type: 'new', lab: '', name: fileName(fileOf(source)!) }
+    const kept: DraftSource = { type: 'new', lab: '', name: freeName(fileName(fileOf(source)!), [...drafts.values()]) }
     try {
       await call('drafts.write', { ...kept, base: '', text })
       await call('drafts.discard', kept)

@@ -5,6 +5,8 @@ import { useLesson } from '../../shared/stores/lessons.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { eventually, show, withLab } from '../../testing/mount.ts'
 import DocumentPane from './DocumentPane.vue'
+import DraftEditor from './DraftEditor.vue'
+import { setDraft } from './drafts.ts'
 
 const path = '/root/hello.yaml'
 
@@ -72,12 +74,12 @@ test.each([
   expect(document.activeElement).toBe(takesFocus ? pane.get('.cm-content').element : terminal)
 })
 
-async function showLessonFile(name: string, read: () => string) {
+async function showLessonFile(name: string, read: () => string, source = { type: 'node-file', lab: '', name }) {
   withLab()
   const { call, listen } = bridge()
   let emitState
   vi.spyOn(bridge(), 'call').mockImplementation(async (method, argument) =>
-    method === 'nodeFile.read' ? read() : call(method, argument),
+    /^(nodeFile|workspace)\.read$/.test(method) ? read() : call(method, argument),
   )
   vi.spyOn(bridge(), 'listen').mockImplementation((method, argument, emit, end) => {
     if (method !== 'lesson.state') return listen(method, argument, emit, end)
@@ -87,7 +89,7 @@ async function showLessonFile(name: string, read: () => string) {
   })
   const lesson = useLesson()
   await eventually(() => expect(lesson.state?.files).toEqual([name]))
-  const pane = show(DocumentPane, { props: { source: { type: 'node-file', lab: '', name } } })
+  const pane = show(DocumentPane, { props: { source } })
   await eventually(() => expect(pane.get('.cm-content').text()).toContain(read()))
   return { pane, emitState }
 }
@@ -98,6 +100,16 @@ test('a lesson’s file follows a change that a command made', async () => {
   text = 'replicas: 2'
   emitState({ result: { passed: true, checks: [] } })
   await eventually(() => expect(pane.get('.cm-content').text()).toContain('replicas: 2'))
+})
+
+test('applying a lesson’s file in the workspace saves it too, since the lesson checks both', async () => {
+  const source = { type: 'file', lab: '', name: 'web.yaml' }
+  const { pane } = await showLessonFile('/root/workspace/web.yaml', () => 'a: 1', source)
+  setDraft(source, { base: 'a: 1', text: 'a: 2' })
+  onTestFinished(() => setDraft(source))
+  pane.getComponent(DraftEditor).vm.$emit('applied', [])
+  await flushPromises()
+  expect(bridge().call).toHaveBeenCalledWith('workspace.write', { path: 'web.yaml', base: 'a: 1', text: 'a: 2' })
 })
 
 test.each([

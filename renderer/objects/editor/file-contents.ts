@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia'
 import { shallowReactive } from 'vue'
 import { call } from '../../shared/bridge/bridge.ts'
+import { useLabSignal } from '../../shared/stores/lab-signal.ts'
 import { draftKey, drafts, setDraft, type DraftSource } from './drafts.ts'
 import { fileOf } from './file-source.ts'
 
@@ -17,6 +18,7 @@ function writeFile(source: DraftSource, text: string, base: string): Promise<nul
 
 /** What the lab's files held when the window last read or saved them. */
 export const useFileContents = defineStore('file-contents', () => {
+  const labSignal = useLabSignal()
   /** By draft key. A file that does not exist is null. */
   const texts = shallowReactive(new Map<string, string | null>())
   /** The draft keys of the files that this window has saved. */
@@ -26,7 +28,11 @@ export const useFileContents = defineStore('file-contents', () => {
   /** Runs a file's reads and saves in order, so that a read never reports the time before a save. */
   function inTurn(source: DraftSource, work: (key: string) => Promise<void>): Promise<void> {
     const key = draftKey(source)
-    const done = Promise.resolve(turns.get(key)).then(() => work(key))
+    const done = Promise.resolve(turns.get(key)).then(() => {
+      // The next lab may have a file of that name.
+      labSignal.throwIfAborted()
+      return work(key)
+    })
     turns.set(
       key,
       done.catch(() => {}),

@@ -5,11 +5,13 @@ import { useHints } from '../../shared/stores/hints.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useShells } from '../../shared/stores/shells.ts'
-import { click, eventually, show, shownElement, withLab } from '../../testing/mount.ts'
+import UnsavedLine from '../../shell/terminal/UnsavedLine.vue'
+import { click, disposeLab, eventually, show, shownElement, withLab } from '../../testing/mount.ts'
 import { useCodeCommand } from './code-command.ts'
 import DraftEditor from './DraftEditor.vue'
 import { draftKey, drafts, setDraft } from './drafts.ts'
 import Editor from './Editor.vue'
+import { useFileContents } from './file-contents.ts'
 import { isKustomizePatch, kindOf } from './file-kind.ts'
 import { fileOf, sourceOf } from './file-source.ts'
 
@@ -24,8 +26,9 @@ async function labWith(files: Record<string, string>) {
   const { call, listen } = bridge()
   const [calls, emit] = [[], {}]
   vi.spyOn(bridge(), 'call').mockImplementation(async (name, argument) => {
-    if (name === 'nodeFile.read') return files[argument.path] ?? null
-    if (name === 'nodeFile.write') {
+    if (name === 'workspace.list') return Object.keys(files).filter((path) => !path.startsWith('/'))
+    if (/^(nodeFile|workspace)\.read$/.test(name)) return files[argument.path] ?? null
+    if (/^(nodeFile|workspace)\.write$/.test(name)) {
       if ((files[argument.path] ?? '') !== argument.base) throw new Error('changed')
       files[argument.path] = argument.text
     } else if (!/^(nodeFile|drafts)\./.test(name)) return call(name, argument)
@@ -90,6 +93,57 @@ test('a file that a kustomization lists as a patch is no whole manifest', async 
   expect(await Promise.all(found)).toEqual([false, true])
 })
 
+test('a listed file opens with the draft that is stored under its other name', async () => {
+  await labWith({ 'a.yaml': 'a: 1' })
+  setDraft({ type: 'node-file', lab: useLab().state.name, name: '/root/workspace/a.yaml' }, { base: '', text: 'a: 2' })
+  const editor = show(Editor)
+  await click('[aria-label="Workspace files"] button')
+  await eventually(() => expect(editor.get('.cm-content').text()).toBe('a: 2'))
+})
+
+test('another lab’s draft of a static pod is not for kubectl apply', async () => {
+  await labWith({})
+  const source = { type: 'node-file', lab: 'other', name: '/etc/kubernetes/manifests/etcd.yaml' }
+  setDraft(source, { base: '', text: 'kind: Pod' })
+  useNavigation().go('editor', 'draft', draftKey(source))
+  const editor = show(Editor)
+  await flushPromises()
+  expect(editor.getComponent(DraftEditor).props('saveOnly')).toBe(true)
+  editor.unmount()
+})
+
+test('a save that waits its turn does not reach the next lab', async () => {
+  const files = { 'a.yaml': 'a: 1' }
+  await labWith(files)
+  const source = { type: 'file', lab: useLab().state.name, name: 'a.yaml' }
+  setDraft(source, { base: 'a: 1', text: 'a: 2' })
+  const saving = useFileContents().save(source)
+  disposeLab()
+  await expect(saving).rejects.toThrow('switched')
+  expect([files['a.yaml'], drafts.get(draftKey(source))?.text]).toEqual(['a: 1', 'a: 2'])
+})
+
+test('a file that could not be read at first shows its saved text', async () => {
+  const files = {}
+  const { open } = await labWith(files)
+  Object.defineProperty(files, file.path, { configurable: true, get: () => Promise.reject(new Error('it is off')) })
+  setDraft(sourceOf(file), { base: 'a: 1', text: 'a: 2' })
+  const editor = await open(file)
+  Object.defineProperty(files, file.path, { writable: true, value: 'a: 1' })
+  editor.getComponent(DraftEditor).vm.$emit('save')
+  await flushPromises()
+  expect([files[file.path], editor.get('.cm-content').text()]).toEqual(['a: 2', 'a: 2'])
+})
+
+test('the warning about unsaved changes shows a file’s name as it is', async () => {
+  await labWith({})
+  setDraft(sourceOf({ ...file, path: '/root/a`b.yaml' }), { base: '', text: 'a: 2' })
+  const line = show(UnsavedLine)
+  useShells().lastRun = { id: 't1', text: "cat 'a`b.yaml'" }
+  await flushPromises()
+  expect(line.findAll('.fact').map((each) => each.text())).toEqual(['a`b.yaml'])
+})
+
 describe('after a command', () => {
   test('an editor without changes follows its file, which is in the list', async () => {
     const files = { [file.path]: 'a: 1' }
@@ -147,6 +201,13 @@ describe('while kubectl waits', () => {
     await end()
     expect(calls.at(-1)).toEqual(['nodeFile.endWait', { id: 7, isCancelled: false }])
     expect([files[temporary.path], drafts.size, useNavigation().place.view]).toEqual(['a: 2\n', 0, 'problems'])
+  })
+
+  test('an abandoned edit does not replace a draft of the same name', async () => {
+    const { calls, end } = await editing()
+    setDraft({ type: 'new', lab: '', name: 'kubectl-edit-1.yaml' }, { base: '', text: 'brought back' })
+    await end()
+    expect(calls.at(-1)).toEqual(['drafts.discard', { type: 'new', lab: '', name: 'kubectl-edit-1.yaml-2' }])
   })
 
   test.each([false, true])('an abandoned edit goes to Recently deleted, saved: %s', async (isSaved) => {

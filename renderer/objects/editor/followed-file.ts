@@ -53,7 +53,8 @@ export function useFollowedFile(source: DraftSource): FollowedFile {
   const kind = computed((): FileKind => {
     if (!source.type.endsWith('file')) return 'manifest'
     const text = content.value ?? drafts.get(key)?.base ?? ''
-    return isPatch.value ? 'yaml' : kindOf(file ?? { machine: '', path: `/${source.name}` }, text)
+    // Another lab's draft has no file here, but its path still tells what it is.
+    return isPatch.value ? 'yaml' : kindOf(file ?? { machine: '', path: fileOf({ ...source, lab: '' })!.path }, text)
   })
   if (file && kind.value === 'manifest') void isKustomizePatch(file).then((found) => (isPatch.value = found))
 

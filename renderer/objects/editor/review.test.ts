@@ -1,6 +1,6 @@
 /** The review, against the simulated API server itself, since its preconditions and field managers decide the outcome. */
 import { flushPromises } from '@vue/test-utils'
-import { beforeAll, beforeEach, expect, test, vi } from 'vitest'
+import { beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { startServer, type TestServer } from '../../../main/control-plane/apiserver/testing/start-server.ts'
 import type { ApiRequest } from '../../../preload/contract/api.ts'
 import { bridge } from '../../shared/bridge/bridge.ts'
@@ -130,6 +130,20 @@ test('the review follows the live object, and names who changed the same field',
   await click('button', 'Apply')
   await closed()
   expect((await api('GET', web())).spec.replicas).toBe(4)
+})
+
+test.each([true, false])('an answer takes the focus only from a user who waits for it: %s', async (waits) => {
+  const view = await editWeb()
+  const terminal = document.body.appendChild(document.createElement('textarea'))
+  onTestFinished(() => terminal.remove())
+  beforeRequest = () => void (waits || terminal.focus())
+  await review()
+  expect(document.activeElement).toBe(waits ? view.get('.foot .primary').element : terminal)
+  view.get<HTMLElement>('.foot .primary').element.focus()
+  await click('button', 'Apply')
+  await closed()
+  await flushPromises()
+  expect(document.activeElement).toBe(waits ? view.get('.cm-content').element : terminal)
 })
 
 test('a field is matched by its list item’s name, and other fields are no conflict', async () => {

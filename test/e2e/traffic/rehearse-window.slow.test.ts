@@ -10,7 +10,7 @@ import { button, region, runInPalette, typeCommand } from '../branches/branch-st
 import { connectBridge } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { orrery, root, startLab } from '../support/lab-process.ts'
-import { shownSide } from '../support/frame.ts'
+import { fileList, shownSide } from '../support/frame.ts'
 
 const fixture = join(root, 'main/lab/rehearsal/testing/format-1.orrery-replay')
 let lab, browser, page, bridge
@@ -115,7 +115,7 @@ test('a rehearsal in the window leaves the lab as it is, and its replay loses th
   await button(bar, 'Close').click()
   await cells.first().getByText('Finding').waitFor()
   await button(page, 'Open in Editor').click()
-  await button(page, /^Deployment.apps default\/web/).waitFor()
+  await button(await fileList(page), /^Deployment.apps default\/web/).waitFor()
   expect(await revision()).toBe(before)
 }, 300_000)
 

@@ -85,6 +85,14 @@ test.each([
   expect(metadataIn(draft.text)).toEqual([{ name: 'example-pv' }, { name: 'example-pv', namespace }])
 })
 
+test('a double click opens one draft', async () => {
+  const { kind } = await open()
+  const [openNew, before] = [useNewManifest(), drafts.size]
+  await Promise.all([openNew(kind('ConfigMap')), openNew(kind('ConfigMap'))])
+  expect(drafts.size).toBe(before + 1)
+  setDraft([...drafts.values()].at(-1)!)
+})
+
 test('a kind without an example starts from its required fields', async () => {
   const field = (name: string, type: string, required = true, values: string[] = []): Field => ({
     name,
