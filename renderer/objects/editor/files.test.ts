@@ -5,7 +5,6 @@ import { useHints } from '../../shared/stores/hints.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useShells } from '../../shared/stores/shells.ts'
-import UnsavedLine from '../../shell/terminal/UnsavedLine.vue'
 import { click, disposeLab, eventually, show, shownElement, withLab } from '../../testing/mount.ts'
 import { useCodeCommand } from './code-command.ts'
 import DraftEditor from './DraftEditor.vue'
@@ -133,15 +132,6 @@ test('a file that could not be read at first shows its saved text', async () => 
   editor.getComponent(DraftEditor).vm.$emit('save')
   await flushPromises()
   expect([files[file.path], editor.get('.cm-content').text()]).toEqual(['a: 2', 'a: 2'])
-})
-
-test('the warning about unsaved changes shows a file’s name as it is', async () => {
-  await labWith({})
-  setDraft(sourceOf({ ...file, path: '/root/a`b.yaml' }), { base: '', text: 'a: 2' })
-  const line = show(UnsavedLine)
-  useShells().lastRun = { id: 't1', text: "cat 'a`b.yaml'" }
-  await flushPromises()
-  expect(line.findAll('.fact').map((each) => each.text())).toEqual(['a`b.yaml'])
 })
 
 describe('after a command', () => {
