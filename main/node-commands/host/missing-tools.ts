@@ -6,9 +6,10 @@ import { ifInstalled } from '../../kernel/host-advice.ts'
 const otherPackageManagers = 'brew yum dnf apk snap zypper pacman rpm choco winget scoop'
 const onComputer = ifInstalled('run it in a "This computer" tab, where it uses this lab')
 
-/** Suggested alternatives for tools that tutorials use but nodes do not have. */
 /** `code` is missing only in an exam. */
 const otherEditors = 'emacs code codium vscode subl gedit nvim pico notepad'
+
+/** Suggested alternatives for tools that tutorials use but nodes do not have. */
 const advice: Readonly<Record<string, string>> = {
   'minikube kind cloud-provider-kind': 'it is built into every node except empty machines, which have no cluster',
   'k3d k3s microk8s k0s kops eksctl vagrant multipass': 'this lab is already a cluster; skip the step and use kubectl',

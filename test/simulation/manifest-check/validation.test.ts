@@ -42,7 +42,7 @@ const pod = (metadata: string, container = '', spec = ''): string =>
   object('v1 Pod', metadata, `spec:\n  containers:\n  - name: main\n    image: nginx\n${container}\n${spec}`)
 const service = (name: string, port: string): string =>
   object('v1 Service', `name: ${name}`, `spec:\n  type: NodePort\n  ports:\n  - port: 80\n    ${port}`)
-const queue = (name: string, size: number, zone = 'north'): string =>
+const queue = (name: string, size: number | string, zone = 'north'): string =>
   object('example.com/v1 Queue', `name: ${name}`, `spec:\n  size: ${size}\n  zone: ${zone}`)
 const queues = (maximum: number): string =>
   object(
@@ -76,8 +76,9 @@ const installed = [
   deployment('web'),
   pod('name: solo'),
   service('front', 'nodePort: 30080'),
-  queues(100),
+  queues(10).replace('type: integer, maximum: 10', 'x-kubernetes-int-or-string: true'),
   queue('large', 50),
+  queue('worded', 'big'),
   queues(10),
   object('v1 Namespace', 'name: limited', ''),
   object('v1 LimitRange', 'name: cap, namespace: limited', 'spec: {limits: [{type: Container, default: {cpu: 200m}}]}'),
@@ -154,6 +155,16 @@ test.each<[string, string, string[]]>([
   ['a map key', object('v1 ConfigMap', 'name: a', 'data:\n  good: a\n  b/d: a'), ['error invalid: b/d: a']],
   ['a port, and not its default', service('a', '').replace('80', '80800'), ['error invalid: - port: 80800']],
   ['a node port in use', service('a', 'nodePort: 30080'), ['error invalid: nodePort: 30080']],
+  [
+    'a node port that the Service above gives up',
+    `${service('front', 'nodePort: 30081')}---\n${service('a', 'nodePort: 30080')}`,
+    ['warning invalid: nodePort: 30080'],
+  ],
+  [
+    'a node port that another Service above does not have',
+    `${service('b', 'nodePort: 30081')}---\n${service('a', 'nodePort: 30080')}`,
+    ['error invalid: nodePort: 30080'],
+  ],
   ["nothing for a Service's own node port", service('front', 'nodePort: 30080'), []],
   ['a node port that only a dry run accepts', service('a', 'nodePort: 80'), ['warning invalid: nodePort: 80']],
   ['a changed selector', deployment('web').replaceAll('app: web', 'app: x'), ['error immutable: app: x']],
@@ -181,6 +192,8 @@ test.each<[string, string, string[]]>([
   ],
   ["a custom resource's rules", queue('new', 50, 'N1'), ['error invalid: size: 50', 'error invalid: zone: N1']],
   ['nothing that ratcheting allows', queue('large', 50), []],
+  ['a wrong type that ratcheting allows', queue('worded', 'big'), ['warning wrong-type: size: big']],
+  ['a wrong type that has changed', queue('worded', 'huge'), ['error wrong-type: size: huge']],
   ['a transition rule', queue('large', 50, 'south'), ['error immutable: zone: south']],
   ["a definition's schema", queues(10).replace("'^[a-z]+$'", "'('"), ["error invalid: pattern: '('"]],
 ])('marks %s', (_, text, expected) => {
@@ -216,7 +229,7 @@ test.each([
   expect(edits.map(({ from, to, insert }) => damaged.slice(0, from) + insert + damaged.slice(to))).toEqual([text])
 })
 
-test('no live object has a mistake, whether it is applied again or edited', () => {
+test('no live object has a mistake, whether it is applied again or edited, unless its schema has changed', () => {
   const { snapshot, resources } = clusterStateOf(lab.cluster, labSnapshot(lab.cluster))
   const texts = resources
     .filter(({ builtIn }) => !builtIn?.storedAs)
@@ -224,7 +237,9 @@ test('no live object has a mistake, whether it is applied again or edited', () =
     .map((each) => stringify({ ...each, metadata: { ...each.metadata, managedFields: undefined } }, { version: '1.1' }))
 
   expect(texts.length).toBeGreaterThan(50)
-  expect(texts.flatMap((text) => [...marks(text), ...marks(text, text)])).toEqual([])
+  expect(texts.flatMap((text) => [...marks(text), ...marks(text, text)])).toEqual(
+    Array(2).fill('warning wrong-type: size: big'),
+  )
 })
 
 test('no value makes a check throw', () => {

@@ -4,7 +4,8 @@ import { parseYamlDocuments } from '../../../api/machinery/codec/yaml.ts'
 import { Random } from '../../../kernel/random.ts'
 import { deploymentText, emptyCluster, fixed } from '../testing/editor-texts.ts'
 import { checkManifest, mistakesMax } from './check.ts'
-import { manifestBytesMax } from './manifests.ts'
+import { documentsOf, manifestBytesMax } from './manifests.ts'
+import { limitedSearch } from './mistakes.ts'
 
 const cluster = emptyCluster()
 const check = (text: string, more: { syntaxOnly?: boolean; base?: string } = {}): ManifestMistake[] =>
@@ -22,6 +23,8 @@ const pod = (rest: string): string =>
   `apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\nspec:\n  containers:\n  - name: a\n    image: nginx\n${rest}`
 const asItem = (text: string): string => `- ${text.trimEnd().replaceAll('\n', '\n  ')}\n`
 const list = (...items: string[]): string => `apiVersion: v1\nkind: List\nitems:\n${items.map(asItem).join('')}`
+const nestedAliases = (depth: number): string =>
+  Array.from({ length: depth }, (_, at) => `x${at}: &a${at} [${(at ? `*a${at - 1},` : 'a,').repeat(9)}]\n`).join('')
 const json = (text: string): string => JSON.stringify(parseYamlDocuments(text)[0], null, '\t')
 
 describe('one mistake, whose fix restores the manifest', () => {
@@ -82,6 +85,10 @@ test.each<[string, string, string[]]>([
   ['an alias', pod('    tty: &t true\n    workingDir: *t'), ['10 *t']],
   ['a merged value that is overridden', pod('    <<: {tty: 1}\n    tty: true'), []],
   ['an unknown anchor', pod('    tty: *t'), ['9 *t']],
+  ['an anchor that contains itself', map('data: &d {a: *d}'), ['5 data: &d {a: *d}']],
+  ['aliases that kubectl refuses to expand', map(nestedAliases(9)), ['1? apiVersion: v1']],
+  ['aliases that expand too far to be checked', map(nestedAliases(4)), ['1? apiVersion: v1']],
+  ['a namespace that kubectl takes for none', map('  namespace: no'), ['5? no']],
   ['a repeated key', pod('    tty: 1\n    tty: true'), ['10? tty']],
   ['two items as one', pod('    name: b\n    image: b'), ['9? name']],
   ['a quote in braces', pod("    ports: [{name: 'http, containerPort: 80}]"), ["9 'http, containerPort: 80}]"]],
@@ -108,6 +115,11 @@ test.each<[string, string, string[]]>([
   ],
 ])('%s', (_, text, expected) => expect(marks(text)).toEqual(expected))
 
+test('a password that reads as an alias is not repeated', () => {
+  const mistakes = check(map('stringData:\n  password: *hunter2').replace('ConfigMap', 'Secret'))
+  expect(mistakes.map(({ text }) => text.includes('hunter2'))).toEqual([false])
+})
+
 test('fields that lack one parent are one mistake', () => {
   const text = web.replace('    spec:\n', '').replace(/^ {6}containers:.*/ms, '    containers: []\n    volumes: []\n')
   expect(check(text).filter(({ type }) => type === 'unknown-field')).toHaveLength(1)
@@ -117,6 +129,15 @@ test('a long document has its mistakes on their own lines', () => {
   const long = deploymentText('web', 500)
   expect(marks(long.replace('"fast 5"', '"fast 5'))).toEqual(['34 "fast 5'])
   expect(marks(long.replace('  value: "fast 400"', ' value: "fast 400"'))).toEqual(['824 value: "fast 400"'])
+})
+
+test('a very long document uses up the searches for layout sooner', () => {
+  const searchesIn = (variables: number): number => {
+    const [document] = documentsOf(cluster, '-', deploymentText('web', variables).replace('  image:', ' image:'))
+    const search = limitedSearch()
+    return Array.from({ length: 12 }, () => search(document!, 15)).filter(Boolean).length
+  }
+  expect([searchesIn(1), searchesIn(5_000)]).toEqual([10, 2])
 })
 
 test('a kind is checked against the definition in front of it', () => {

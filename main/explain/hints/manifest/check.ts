@@ -3,9 +3,10 @@ import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import type { ManifestCalls, ManifestMistake, TextEdit } from '../../../../preload/contract/manifest-check.ts'
 import { withFullStop } from '../base/advice.ts'
 import type { ClusterState } from '../base/cluster-state.ts'
-import { objectsIn, type Document } from './document.ts'
+import { objectOf } from '../base/resource-objects.ts'
+import { examine, objectsIn, type Document } from './document.ts'
 import type { LayoutSearch } from './layout.ts'
-import { documentsOf, manifestBytesMax, yamlSeparator } from './manifests.ts'
+import { documentsOf, manifestBytesMax, nameIn, namespaceOf, yamlSeparator } from './manifests.ts'
 import type { Mistake } from './mistake.ts'
 import { limitedSearch, mistakesIn, syntaxMistake, type Examination } from './mistakes.ts'
 import { RepairedDocument } from './repairs.ts'
@@ -84,6 +85,14 @@ function layoutBehind(
   return missing && search(document, text.slice(0, missing.from - start).split('\n').length - 1)
 }
 
+/** Reads the stored copy of a custom resource that does not fit its schema. An update may keep the values that it has. */
+function storedCopy({ snapshot }: ClusterState, object: Document, namespace: string): Document[] {
+  const { resource, problems, kinds } = object
+  if (!resource?.definition || problems.length === 0) return []
+  const stored = objectOf(snapshot, resource, namespaceOf(object, namespace), String(nameIn(object)))
+  return stored ? [examine(kinds, [JSON.stringify(stored)])] : []
+}
+
 function* manifestMistakes(cluster: ClusterState, question: Question): Generator<ManifestMistake> {
   const base = documentsOf(cluster, '-', question.base ?? '').flatMap(objectsIn)
   const search = limitedSearch()
@@ -91,8 +100,9 @@ function* manifestMistakes(cluster: ClusterState, question: Question): Generator
   const others: Document[] = []
   for (const document of documentsOf(cluster, '-', question.text)) {
     const copy = new RepairedDocument(document)
+    const live = [...base, ...objectsIn(document).flatMap((object) => storedCopy(cluster, object, question.namespace))]
     const isRead = yield* mistakesBehind(copy, (current, isNew) =>
-      mistakesIn(current, { cluster, search, base, isNew }),
+      mistakesIn(current, { cluster, search, base: live, isNew }),
     )
     for (const object of objectsIn(copy.current)) {
       const invalid = isRead ? invalidMistakes(cluster, object, sending, others) : []

@@ -191,19 +191,40 @@ const asYaml = (json: string): string =>
     .replace(/\\(?:ud[89a-f]..|.)/gi, (escape) => (/^.(?:\/|u.)/.test(escape) ? '/'.repeat(escape.length) : escape))
     .replace(/[\t\x7f-\x9f\u2028\u2029\ufffe\uffff]/g, ' ')
 
+/** Counts a tree's nodes with its aliases expanded, without expanding them. */
+function expandedSize(node: YamlNode, sizes = new Map<YamlNode, number>()): number {
+  if (node.children.length === 0) return 1
+  if (!sizes.has(node)) {
+    // An anchor may contain itself.
+    sizes.set(node, 1)
+    sizes.set(
+      node,
+      node.children.reduce((sum, child) => sum + expandedSize(child, sizes), 1),
+    )
+  }
+  return sizes.get(node)!
+}
+
+/** A check examines a document hundreds of times, so the work must stay in proportion to the text. */
+const nodesPerCharacterMax = 4
+/** The `problem` of a document that is not examined, although it may be valid. */
+export const tooManyAliases = 'too many aliases'
+
 export function examine(kinds: Kinds, lines: readonly string[], start = 0): Document {
   const source = { lines, text: `${lines.join('\n')}\n`, start, kinds }
   const json = jsonIn(source.text)
+  const unread = { ...source, value: {}, resource: undefined, entries: [], problems: [] }
   let tree: YamlNode | undefined
   try {
     tree = parseYamlTree(json ? asYaml(source.text) : source.text)
+    if (source.text.includes('*') && expandedSize(tree) > nodesPerCharacterMax * source.text.length)
+      return { ...unread, errorLine: tree.line, error: { offset: tree.from, problem: tooManyAliases } }
     const value = json ?? valueOf(tree)
     // kubectl skips a document that is null.
     return { ...objectAt(source, tree, value), ...(value === null && { items: [] }) }
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error
     // Some valid JSON is still not valid YAML, and that is not a mistake.
-    const unread = { ...source, value: {}, resource: undefined, entries: [], problems: [] }
     if (json) return { ...unread, items: [] }
     const found = error instanceof YamlSyntaxError ? error : undefined
     const offset = found?.offset ?? Math.max(0, tree ? culpritIn(tree).from : 0)

@@ -72,14 +72,27 @@ function unknownField(document: Document, problem: UnknownField): string {
   return `${lack}. Run ${code(`kubectl explain ${explained}`)} to list its fields`
 }
 
+const keysByParent = new WeakMap<Document['entries'], Map<string, string[]>>()
+
+/** Kept, because each of thousands of repeated keys may ask. */
+function keysUnder({ entries }: Document, parent: string): readonly string[] {
+  let keys = keysByParent.get(entries)
+  if (!keys) {
+    keysByParent.set(entries, (keys = new Map<string, string[]>()))
+    for (const entry of entries) if (!keys.get(entry.parent)?.push(entry.key)) keys.set(entry.parent, [entry.key])
+  }
+  return keys.get(parent) ?? []
+}
+
 /** Finds a list item's first key again in the same item, where a dash is missing. */
 export function missingDash(document: Document, problem: SchemaViolation): Mistake | undefined {
   const { type, key, parent, line } = problem
   if (type !== 'repeated' || !parent.endsWith(']') || !/^ {2,}\w/.test(document.lines[line] ?? '')) return undefined
-  const keys = document.entries.filter((entry) => entry.parent === parent).map((entry) => entry.key)
+  const keys = keysUnder(document, parent)
+  if (keys[0] !== key) return undefined
   // One repeated key among others may as well be indented wrongly.
   const distinct = new Set(keys).size
-  if (keys[0] !== key || (distinct > 1 && keys.length - distinct < 2)) return undefined
+  if (distinct > 1 && keys.length - distinct < 2) return undefined
   const text = `${code(key)} is set twice in one list item, and only the last value counts. To start a new item, put ${code('- ')} before it`
   const mistake = atKey(document, problem, text)
   const edits = [{ from: mistake.from - 2, to: mistake.from - 1, insert: '-' }]

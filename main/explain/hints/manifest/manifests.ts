@@ -7,6 +7,7 @@ import { isObject } from '../../../api/machinery/json-value.ts'
 import { mustSchemaOf } from '../../../api/machinery/schema.ts'
 import { CliError } from '../../../cli/common/cli-error.ts'
 import { fileLines } from '../../../cli/common/file-text.ts'
+import { valueAt } from '../../objects/field-path.ts'
 import { code, type Advice } from '../base/advice.ts'
 import { customResources, type ClusterState, type DiscoveredResource } from '../base/cluster-state.ts'
 import type { Scene } from '../base/scene.ts'
@@ -123,4 +124,9 @@ export function atField(manifest: Manifest, field: string, text: string, topic?:
 
 export function nameIn({ value: { metadata } }: Document): unknown {
   return isObject(metadata) ? metadata['name'] : undefined
+}
+
+export function namespaceOf({ value, resource }: Document, otherwise: string): string {
+  const own = valueAt(value, 'metadata.namespace')
+  return resource?.namespaced === false ? '' : typeof own === 'string' && own !== '' ? own : otherwise
 }

@@ -3,7 +3,15 @@ import { jsonEqual } from '../../../api/machinery/equality.ts'
 import type { ClusterState } from '../base/cluster-state.ts'
 import { pathsTo } from '../base/shape.ts'
 import { noBreakSpaces, typographicQuotes } from './characters.ts'
-import { entryNear, isCollection, objectsIn, valueOf, type Document, type SchemaViolation } from './document.ts'
+import {
+  entryNear,
+  isCollection,
+  objectsIn,
+  tooManyAliases,
+  valueOf,
+  type Document,
+  type SchemaViolation,
+} from './document.ts'
 import { homesOf, missingDash, misspelling, schemaProblem, unspacedKeys } from './fields.ts'
 import { strayed, typeProblem } from './kinds.ts'
 import { layoutMistake, type LayoutSearch } from './layout.ts'
@@ -15,7 +23,7 @@ import { notYaml, overlongQuotes } from './syntax.ts'
 export interface Examination {
   readonly cluster: ClusterState
   readonly search: LayoutSearch
-  /** The live objects that an edit began with. */
+  /** The live objects, as an edit began with them or as they are stored. */
   readonly base?: readonly Document[]
   /** Returns false for a problem that has been explained before. */
   isNew?(type: string, offset: number): boolean
@@ -71,6 +79,8 @@ function mayBeAccepted(object: Document, problem: SchemaViolation, base: readonl
   if (type === 'unknown-field') return (!isCollection(node) && valueOf(node) === null) || key.startsWith('$')
   // `kubectl apply` writes these two itself.
   if (/^metadata\.(?:annotations|resourceVersion)$/.test(path)) return true
+  // kubectl takes `false` and 0 for no namespace.
+  if (path === 'metadata.namespace' && !valueOf(node)) return true
   const { builtIn, subresources = [] } = object.resource ?? {}
   if (builtIn || /^metadata\b/.test(path)) return false
   // The API server drops a custom resource's status before it validates, and tolerates what an update leaves unchanged.
@@ -145,6 +155,11 @@ function* schemaMistakes(document: Document, object: Document, examination: Exam
 /** Finds why a document is not YAML. */
 export function syntaxMistake(document: Document, search: LayoutSearch): Mistake | undefined {
   if (document.errorLine === undefined) return undefined
+  if (document.error?.problem === tooManyAliases) {
+    const line = document.errorLine
+    const text = 'the aliases in this document repeat too much for it to be checked. Nest fewer of them'
+    return { type: 'syntax', line, ...lineRange(document, line), text, level: 'warning' }
+  }
   const copied = [typographicQuotes(document), noBreakSpaces(document)].find((each) => each && !each.level)
   return copied ?? notYaml(document, document.errorLine, search)
 }
@@ -188,9 +203,15 @@ export function unreadable(cluster: ClusterState, document: Document): Mistake |
 }
 
 const searchesMax = 10
+/** A search also parses the whole document several times, so that of a longer one counts as more than one. */
+const linesPerSearch = 2_000
 
 /** A search parses hundreds of excerpts, so one text gets only a few. Later mistakes get a less exact sentence. */
 export function limitedSearch(): LayoutSearch {
   let left = searchesMax
-  return (document, near) => (left-- > 0 ? layoutMistake(document, near) : undefined)
+  return (document, near) => {
+    if (left <= 0) return undefined
+    left -= Math.max(1, document.lines.length / linesPerSearch)
+    return layoutMistake(document, near)
+  }
 }

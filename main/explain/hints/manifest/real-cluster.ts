@@ -9,10 +9,10 @@ import { typeFrom } from '../../objects/relations/object-reader.ts'
 import { ClusterState, type DiscoveredResource } from '../base/cluster-state.ts'
 import { checkManifest } from './check.ts'
 import type { Document } from './document.ts'
-import { nameIn } from './manifests.ts'
+import { nameIn, namespaceOf } from './manifests.ts'
 import { publishedResources, type Discovery, type OpenApi } from './published-schemas.ts'
 import { readRefusal, type ReadRefusal } from './refusal-reading.ts'
-import { namespaceOf, placeRefusal, sentObjects } from './refusals.ts'
+import { placeRefusal, sentObjects } from './refusals.ts'
 
 type Question<N extends keyof ManifestCalls> = ManifestCalls[N]['argument']
 

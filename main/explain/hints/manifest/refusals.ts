@@ -11,13 +11,12 @@ import { ValueIndex } from '../../../api/machinery/masking/value-index.ts'
 import { nearestNames } from '../../../api/machinery/nearest-name.ts'
 import { StatusError } from '../../../api/machinery/status-error.ts'
 import { requestFailure } from '../../../control-plane/apiserver/pipeline/request-failure.ts'
-import { valueAt } from '../../objects/field-path.ts'
 import { secretMask } from '../../objects/secret-mask.ts'
 import { code, didYouMean, plain, withFullStop } from '../base/advice.ts'
 import type { ClusterState } from '../base/cluster-state.ts'
 import { entryNear, objectsIn, type Document } from './document.ts'
 import { serverSays, type InvalidField } from './invalid.ts'
-import { documentsOf, nameIn } from './manifests.ts'
+import { documentsOf, nameIn, namespaceOf } from './manifests.ts'
 import { keyRange, rangeOf } from './ranges.ts'
 import { causedFields, errorsMax, rejectedFields } from './refusal-causes.ts'
 import { deniedFields, quotable } from './refusal-denials.ts'
@@ -45,11 +44,6 @@ export const sentObjects = (cluster: ClusterState, text: string): Document[] =>
   documentsOf(cluster, '-', text)
     .flatMap(objectsIn)
     .filter(({ entries }) => entries.length > 0)
-
-export function namespaceOf({ value, resource }: Document, otherwise: string): string {
-  const own = valueAt(value, 'metadata.namespace')
-  return resource?.namespaced === false ? '' : typeof own === 'string' && own !== '' ? own : otherwise
-}
 
 function admissionReasons(
   cluster: ClusterState,

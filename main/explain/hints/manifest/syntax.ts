@@ -118,7 +118,9 @@ function parserError(document: Document, line: number): Mistake | undefined {
     )
   const anchor = /^unknown anchor '(.*)'/.exec(problem)?.[1]
   if (anchor === undefined) return undefined
-  const text = `there is no anchor ${code(`&${anchor}`)} above this line. Add it, or put the value in quotes if it is text`
+  // The sentence leaves out the name, which may be a password that starts with `*`.
+  const text =
+    'a value that starts with `*` is an alias, and there is no anchor of that name above this line. Add the anchor, or put the value in quotes if it is text'
   return { type: 'syntax', line, from, to: from + anchor.length + 1, text }
 }
 

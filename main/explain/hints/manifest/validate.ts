@@ -4,11 +4,13 @@ import type { ManifestMistake, TextRange } from '../../../../preload/contract/ma
 import type { Kind } from '../../../api/kinds/kind.ts'
 import type { FieldError } from '../../../api/machinery/field-error.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
+import { portsOf } from '../../../control-plane/apiserver/allocation/node-port-selection.ts'
 import { code, plain, withFullStop } from '../base/advice.ts'
 import type { ClusterState, DiscoveredResource } from '../base/cluster-state.ts'
 import { servedKind, validate } from '../base/validation.ts'
 import type { Document } from './document.ts'
 import { explainError, immutableFields, immutableText, updateOnlyTest, type InvalidField } from './invalid.ts'
+import { nameIn, namespaceOf } from './manifests.ts'
 import { keyRange, rangeOf, scalarFix, valueRange } from './ranges.ts'
 import { completionIn, mutatorOf, portRangeErrors } from './validate-admission.ts'
 import { rootCauses, type ErrorCause } from './validate-causes.ts'
@@ -31,6 +33,8 @@ function rangeAt(document: Document, { entry, part }: EntryPlace): TextRange {
   if (!entry) return rangeOf(document, '')
   return part === 'value' ? valueRange(document, entry) : keyRange(document, entry)
 }
+
+const afterApplying = (kind: string): string => `That may change once the ${plain(kind)} above has been applied`
 
 /** Says why the server may accept the object after all. */
 function doubtAbout(
@@ -56,7 +60,22 @@ function doubtAbout(
         cluster.resourceAt({ group: kind.group, resource: kind.plural })?.definition !== undefined) ||
       (old !== undefined && type === resource && identityOf(other, sending.namespace) === identity),
   )
-  return earlier && `That may change once the ${plain(earlier.resource?.kind ?? '')} above has been applied`
+  return earlier && afterApplying(earlier.resource?.kind ?? '')
+}
+
+/** Says so if a node port is taken by a Service that the text changes first. */
+function portDoubt(
+  { snapshot }: ClusterState,
+  { detail, badValue }: FieldError,
+  sending: Sending,
+  others: readonly Document[],
+): string | undefined {
+  const holdsPort = (other: Document): boolean =>
+    other.resource?.builtIn?.kind === 'Service' &&
+    portsOf(
+      snapshot.get('Service', String(nameIn(other)), namespaceOf(other, sending.namespace)) ?? undefined,
+    ).includes(Number(badValue))
+  return detail.includes('already allocated') && others.some(holdsPort) ? afterApplying('Service') : undefined
 }
 
 function mistakesIn(
@@ -90,7 +109,7 @@ function mistakesIn(
   // An invalid value is the better explanation of a line that is also immutable.
   const sorted = [...errors.filter((each) => !isUpdateOnly(each)), ...errors.filter(isUpdateOnly), ...uncertain]
   const causes = rootCauses(document, places, sorted.slice(0, errorsMax).flatMap(causesOf))
-  const doubt = doubtAbout(cluster, document, kind, request, sending, others)
+  const objectDoubt = doubtAbout(cluster, document, kind, request, sending, others)
   const dependsOnCluster = updateOnlyTest(validate(kind, document.value).errors)
 
   const loss = dataKinds.test(kind.kind) ? ', which can delete its data too' : ''
@@ -98,6 +117,7 @@ function mistakesIn(
 
   return causes.slice(0, mistakesMax).map((cause): ManifestMistake => {
     const { error, changed, entry, field } = cause
+    const doubt = objectDoubt ?? portDoubt(cluster, error, sending, others)
     const { text, typo, isQuoted }: InvalidField =
       old && changed !== undefined && !kind.custom
         ? { field, text: immutableText(cluster, resource, object, old, changed, replacement) }
