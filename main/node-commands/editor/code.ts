@@ -10,6 +10,8 @@ import { isFileProblem, readEditable } from './editable-file.ts'
 import { editorWaits } from './editor-waits.ts'
 
 const filesMax = 20
+const waitingText =
+  'Waiting for the editor. To finish, select "Save and return" there (Ctrl+Enter).\nTo give up, press Ctrl+C here.\n'
 /** Where kubectl, bash and systemctl put the file that they hand to an editor. */
 const temporaryPath = /^\/tmp\/(?:kubectl-edit-|bash-fc\.)|\/\.#[^/]*$/
 /** The first text that each run of `kubectl edit` has shown. */
@@ -53,7 +55,7 @@ export function codeProgram(host: Host): Program {
 
     // The window must know of a wait before it opens the file.
     const waits = given.waits ? openings.map((opening) => waitFor(context, host, opening)) : []
-    if (given.waits) await context.stderr.write('Waiting for the editor. To give up, press Ctrl+C here.\n')
+    if (given.waits) await context.stderr.write(waitingText)
     terminal.mark({ type: 'edit', files: openings.map(({ file, line }) => ({ file, line })) })
     await Promise.all(waits)
     return 0

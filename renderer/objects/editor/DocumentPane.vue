@@ -180,8 +180,8 @@ watch(
     </template>
     <div v-if="wait" class="waiting">
       <p role="status">
-        The terminal waits for this file.
-        <template v-if="wait.liveObject">When you return, kubectl applies your change.</template>
+        The terminal waits until you select “Save and return” ({{ keyText('mod+Enter') }}).
+        <template v-if="wait.liveObject">Only then does kubectl apply your change.</template>
       </p>
       <button class="button" @click="endWait(true)">Cancel</button>
       <button class="button primary" @click="endWait(false)">

@@ -50,14 +50,15 @@ watch(openKey, () => (isListUnfolded.value = false))
 const groups = computed(() => {
   const waiting = code.waits.map(({ file }) => sourceOf(file))
   const lessonFiles = (lesson.state?.files ?? []).map(nodeFileSource)
+  const workspace = files.value.map(fileSource)
   const except = (sources: Iterable<DraftSource>, ...listed: DraftSource[]): DraftSource[] =>
     [...sources].filter((each) => !listed.some((other) => draftKey(other) === draftKey(each)))
   return [
     { title: 'A terminal waits for', sources: waiting },
     { title: 'Lesson files', sources: lessonFiles },
-    { title: 'Drafts', sources: except(drafts.values(), ...waiting, ...lessonFiles, ...opened.sources) },
+    { title: 'Drafts', sources: except(drafts.values(), ...waiting, ...lessonFiles, ...opened.sources, ...workspace) },
     { title: 'Files on nodes', sources: except(opened.sources, ...waiting, ...lessonFiles) },
-    { title: 'Workspace files', sources: files.value.map(fileSource) },
+    { title: 'Workspace files', sources: except(workspace, ...waiting) },
   ].filter(({ sources }) => sources.length > 0)
 })
 

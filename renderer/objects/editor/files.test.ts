@@ -100,6 +100,14 @@ test('a listed file opens with the draft that is stored under its other name', a
   await eventually(() => expect(editor.get('.cm-content').text()).toBe('a: 2'))
 })
 
+test('a workspace file with unsaved changes is listed once', async () => {
+  const { open, first } = await labWith({ 'a.yaml': 'a: 1' })
+  const inWorkspace = { machine: first, path: '/root/workspace/a.yaml' }
+  setDraft(sourceOf(inWorkspace), { base: 'a: 1', text: 'a: 2' })
+  const editor = await open(inWorkspace)
+  expect(editor.findAll('nav .entry').map((each) => each.text())).toEqual([expect.stringMatching(/a.yaml\s*unsaved/)])
+})
+
 test('another lab’s draft of a static pod is not for kubectl apply', async () => {
   await labWith({})
   const source = { type: 'node-file', lab: 'other', name: '/etc/kubernetes/manifests/etcd.yaml' }
@@ -191,6 +199,17 @@ describe('while kubectl waits', () => {
     await end()
     expect(calls.at(-1)).toEqual(['nodeFile.endWait', { id: 7, isCancelled: false }])
     expect([files[temporary.path], drafts.size, useNavigation().place.view]).toEqual(['a: 2\n', 0, 'problems'])
+  })
+
+  test('the banner names the button and the key that end the wait, and a plain save does not end it', async () => {
+    const { editor, calls } = await editing()
+    const ends = () => calls.filter(([name]) => name === 'nodeFile.endWait')
+    expect(editor.get('.waiting [role=status]').text()).toMatch(/Save and return.*Ctrl\+Enter/)
+    editor.getComponent(DraftEditor).vm.$emit('save')
+    await flushPromises()
+    expect(ends()).toEqual([])
+    await editor.get('.cm-content').trigger('keydown', { key: 'Enter', ctrlKey: true })
+    await eventually(() => expect(ends()).toHaveLength(1))
   })
 
   test('an abandoned edit does not replace a draft of the same name', async () => {

@@ -161,7 +161,7 @@ describe('kubectl edit with code --wait', () => {
 
   test.each(['Ctrl+C', 'a closed terminal'])('stops waiting after %s', async (how) => {
     const terminal = await login()
-    await terminal.type(edit.replace('KUBE_EDITOR', 'EDITOR'))
+    expect(await terminal.type(edit.replace('KUBE_EDITOR', 'EDITOR'))).toMatch(/Save and return.*Ctrl\+Enter/)
     expect(waits()).toHaveLength(1)
     if (how === 'Ctrl+C') expect(await terminal.type('\x03')).toMatch(/# $/)
     else terminal.close()
