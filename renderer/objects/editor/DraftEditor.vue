@@ -72,6 +72,8 @@ const ownRefusals = shallowRef<readonly ManifestMistake[]>([])
 const allRefusals = computed(() => [...(props.refusals ?? []), ...ownRefusals.value])
 /** What has gone wrong, and has no line. */
 const failure = ref('')
+/** Says that a review has failed, since its mistake may have been underlined already. It lasts until the next edit. */
+const verdict = ref('')
 const busy = ref(false)
 let closed = false
 /** What had the focus when the last review or apply began. */
@@ -120,7 +122,11 @@ async function showErrors(sent: string, failures: readonly Failure[]): Promise<v
   const question = { text: sent, namespace: namespace.value, base: base.value }
   const placed = await Promise.all(failures.map(({ error, object }) => placeError(question, error, object)))
   // The lines refer to the text that was sent.
-  if (sent === text.value) ownRefusals.value = placed.flat()
+  if (sent === text.value && placed.flat().length > 0) {
+    ownRefusals.value = placed.flat()
+    const isRefused = failures.some(({ error }) => error instanceof Refused)
+    verdict.value = `${isRefused ? 'The API server refused this' : 'The text has a mistake'}. Nothing was applied.`
+  }
   const messages = failures.map(({ message, summary }, index) => (placed[index]!.length > 0 ? summary : message))
   failure.value = messages.find(Boolean) ?? ''
 }
@@ -137,7 +143,7 @@ async function attempt(work: (sent: string) => Promise<void>): Promise<void> {
   const sent = text.value
   askedFrom = document.activeElement
   busy.value = true
-  failure.value = ''
+  failure.value = verdict.value = ''
   ownRefusals.value = []
   try {
     await work(sent)
@@ -197,6 +203,7 @@ async function discard(): Promise<void> {
 }
 
 watch(text, review.close)
+watch(text, () => (verdict.value = ''))
 watch(review.changes, () => busy.value || showRejections())
 watch(applyButton, (button) => mayTakeFocus() && button?.focus(), { flush: 'post' })
 onBeforeUnmount(() => (closed = true))
@@ -225,7 +232,7 @@ defineExpose({ edit, discard, review: openReview })
       </template>
     </YamlEditor>
     <ChangeList v-if="changes" :changes="changes" :namespace="review.usedNamespace.value" />
-    <p v-if="failure" class="failure selectable" role="alert">{{ failure }}</p>
+    <p v-if="failure || verdict" class="failure selectable" role="alert">{{ failure || verdict }}</p>
     <p v-if="status" class="status" role="status">{{ status }}</p>
     <div class="foot">
       <CommandHint v-if="canApply && shownCommand" class="command" :command="shownCommand" />

@@ -266,14 +266,17 @@ test('the review follows a change of the terminal’s namespace', async () => {
 })
 
 test.each([
-  ['a refusal', map('B', 'b'), 9],
-  ['an unknown kind', map('b', 'b').replace('ConfigMap', 'Map'), 9],
-  ['invalid YAML', map('b', 'b: c'), 13],
-])('%s stands on a line, and in no box', async (_, second, line) => {
+  ['a refusal', map('B', 'b'), 9, 'refused'],
+  ['an unknown kind', map('b', 'b').replace('ConfigMap', 'Map'), 9, 'refused'],
+  ['invalid YAML', map('b', 'b: c'), 13, 'mistake'],
+])('%s stands on a line, and an alert says so until the next edit', async (_, second, line, word) => {
   const view = open('new', '', `${map('a', 'a')}---\n${second}`)
   await click('button', 'Review and apply')
   await eventually(() => expect(refusedLines(view)).toEqual([line]))
-  expect(view.findAll('.changes, .failure')).toEqual([])
+  expect(view.findAll('.changes')).toEqual([])
+  expect(view.get('[role=alert]').text()).toMatch(new RegExp(`${word}.*Nothing was applied`))
+  view.getComponent(YamlEditor).vm.$emit('update:modelValue', map('a', 'a'))
+  await eventually(() => expect(view.findAll('[role=alert]')).toEqual([]))
 })
 
 test('a refusal halfway through says how much was applied', async () => {
