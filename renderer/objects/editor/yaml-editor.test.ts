@@ -75,6 +75,21 @@ test.each([{ readOnly: true }, { plain: true }])('marks nothing with %j', async 
   expect([check.mock.calls, underlined()]).toEqual([[], []])
 })
 
+test('the buttons show their keys', async () => {
+  const { editor } = await open()
+  expect(editor.findAll('.note button kbd').map((each) => each.text())).toEqual(['Ctrl+.', 'F8'])
+})
+
+test('a long name can wrap after a dot, and between its words', async () => {
+  const text = '`spec.requiredDuringScheduling[0].topologyKey` is required.'
+  const { editor } = await open({}, () => [mistake(manifest, 'spek', { text })])
+  const pieces = editor
+    .get('.note bdi')
+    .element.innerHTML.replaceAll(/<!--.*?-->/g, '')
+    .split(/<wbr.*?>/)
+  expect(pieces).toEqual(['spec.', 'required', 'During', 'Scheduling[0].', 'topologyKey'])
+})
+
 test('shows markup in a sentence as text', async () => {
   const text = '`<img src=x>` and <b>this</b>'
   const { note } = await open({}, () => [mistake(manifest, 'spek', { text })])

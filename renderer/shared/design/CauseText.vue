@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { markedParts } from '../../../main/text/marked-text.ts'
 
-/** Renders a sentence, with backticked names and values as code. */
+/** Renders a sentence, with backticked names and values as code. The slot `code` can render those. */
 defineProps<{ text: string }>()
 </script>
 
@@ -12,7 +12,8 @@ defineProps<{ text: string }>()
       v-for="(part, index) in markedParts(text)"
       :key="index"
       :class="{ fact: part.isCode }"
-      >{{ part.text }}</component
+      ><slot v-if="part.isCode" name="code" :code="part.text">{{ part.text }}</slot
+      ><template v-else>{{ part.text }}</template></component
     ></span
   >
 </template>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ChevronDown, ChevronUp, Triangle } from '@lucide/vue'
+import BreakableText from '../../../shared/design/BreakableText.vue'
 import CauseText from '../../../shared/design/CauseText.vue'
 import { commandKeyText } from '../../../shared/design/keys.ts'
 import StateMark from '../../../shared/design/StateMark.vue'
@@ -14,12 +15,23 @@ defineEmits<{ show: []; step: [step: 1 | -1]; fix: [mark: Mark] }>()
   <section class="note" aria-label="Mistakes">
     <div :key="mark.text" class="words" tabindex="0" role="group" aria-label="Explanation">
       <p class="selectable">
-        <button class="place" :class="mark.severity" title="Go to this line" @click="$emit('show')">
+        <button
+          class="place"
+          :class="mark.severity"
+          :title="`Go to this line (${commandKeyText('edit.nextMistake')} goes to the next mistake)`"
+          @click="$emit('show')"
+        >
           <StateMark v-if="mark.severity === 'error'" mark="failed" label="Error" :size="13" />
           <Triangle v-else role="img" aria-label="Warning" :aria-hidden="false" :size="12" fill="currentColor" />
           Line {{ mark.line }}
         </button>
-        <CauseText :text="mark.text" />
+        <CauseText :text="mark.text">
+          <template #code="{ code }">
+            <template v-for="(step, at) in code.split(/(?<=\.)(?=[a-z])/i)" :key="at"
+              ><wbr v-if="at > 0" /><BreakableText :text="step"
+            /></template>
+          </template>
+        </CauseText>
       </p>
       <details v-if="mark.serverMessage">
         <summary class="second">The API server’s message</summary>
@@ -27,8 +39,9 @@ defineEmits<{ show: []; step: [step: 1 | -1]; fix: [mark: Mark] }>()
       </details>
     </div>
     <div v-if="mark.fix || count > 1" class="actions">
-      <button v-if="mark.fix" class="button fix" :title="commandKeyText('edit.fixMistake')" @click="$emit('fix', mark)">
+      <button v-if="mark.fix" class="button fix" @click="$emit('fix', mark)">
         <CauseText :text="mark.fix.title" />
+        <kbd aria-hidden="true">{{ commandKeyText('edit.fixMistake') }}</kbd>
       </button>
       <div v-if="count > 1" class="steps" data-repeats>
         <span class="second">{{ index + 1 }} of {{ count }}</span>
@@ -47,6 +60,7 @@ defineEmits<{ show: []; step: [step: 1 | -1]; fix: [mark: Mark] }>()
           @click="$emit('step', 1)"
         >
           <ChevronDown :size="16" />
+          <kbd aria-hidden="true">{{ commandKeyText('edit.nextMistake') }}</kbd>
         </button>
       </div>
     </div>
@@ -114,7 +128,19 @@ details p {
   margin-right: 2px;
 }
 .steps button {
-  width: 24px;
+  display: inline-flex;
+  align-items: center;
+  justify-content: center;
+  width: auto;
+  min-width: 24px;
   height: 26px;
+}
+kbd {
+  flex: none;
+  padding: 0 2px;
+  border: 0;
+  background: none;
+  color: inherit;
+  font-weight: 400;
 }
 </style>
