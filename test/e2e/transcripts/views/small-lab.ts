@@ -24,7 +24,7 @@ export const small: Scene = {
   mistake: /Error from server \(NotFound\): deployments.apps "wbe" not found/,
 }
 
-const body = `${inspector} .inspector > .body`
+const body = `${inspector} .inspector > .parts > .body`
 const closeInspector = (): Promise<void> => click('[aria-label="Close the inspector"]')
 
 export function smallViews(): void {

@@ -145,11 +145,11 @@ export function untidyViews(): void {
             if (isChart) await click('[aria-label="Return to the Overview"]')
           }
           if (/^(web|payments|worker-3)$/.test(name) && /^(deployments|pods|nodes)/.test(resource))
-            for (const tab of (await textsOf(`${inspector} .inspector > [role=tablist] > *`)).slice(2)) {
+            for (const tab of (await textsOf(`${inspector} .inspector > .parts > [role=tablist] > *`)).slice(2)) {
               // Several pods' logs are merged as they arrive.
               if (tab === 'Logs' && resource !== 'pods') continue
               await click(`${inspector} [role=tab]`, tab)
-              await reader.read(`${title}, ${tab}`, `${inspector} .inspector > .body`)
+              await reader.read(`${title}, ${tab}`, `${inspector} .inspector > .parts > .body`)
             }
           await click(`${inspector} [role=tab]`, 'Overview')
           if (await has('[data-entry=picture]')) {
