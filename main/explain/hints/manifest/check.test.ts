@@ -115,6 +115,81 @@ test.each<[string, string, string[]]>([
   ],
 ])('%s', (_, text, expected) => expect(marks(text)).toEqual(expected))
 
+const policy = (selector: string): string =>
+  `apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: a}\nspec:\n  podSelector:${selector}\n  policyTypes: [Ingress]\n`
+const operator = (word: string): string => policy(` {matchExpressions: [{key: a, operator: ${word}, values: [b]}]}`)
+const service = (address: string): string =>
+  `apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec:\n  clusterIP: ${address}\n  ports: [{port: 80}]\n`
+const preference = (...lines: string[]): string =>
+  pod(
+    `  affinity:\n    podAntiAffinity:\n      preferredDuringSchedulingIgnoredDuringExecution:\n      - ${lines.join('\n        ')}\n`,
+  )
+const term = ['labelSelector:', '  matchLabels: {a: b}', 'topologyKey: zone']
+const claims = (indent: number): string =>
+  web.replace('Deployment', 'StatefulSet') +
+  'volumeClaimTemplates:\n- metadata:\n    name: data\n  spec:\n    accessModes: [ReadWriteOnce]\n    resources:\n      requests:\n        storage: 1Gi\n'.replace(
+    /^(?=.)/gm,
+    ' '.repeat(indent),
+  )
+
+test.each<[string, string, string]>([
+  ['labels', policy('\n    app: a\n    name: b'), policy('\n    matchLabels:\n      app: a\n      name: b')],
+  ['labels in braces', policy(' {app: a, b: "c"}'), policy(' {matchLabels: {app: a, b: "c"}}')],
+  [
+    "a Deployment's labels",
+    web.replace('matchLabels: {app: web}', 'app: web'),
+    web.replace(' {app: web}', '\n      app: web'),
+  ],
+  [
+    'fields that start a list item',
+    preference(...term, 'weight: 1'),
+    preference('podAffinityTerm:', ...term.map((line) => `  ${line}`), 'weight: 1'),
+  ],
+  ['a word without its capital', service('none'), service('None')],
+  ['an operator', operator('notin'), operator('NotIn')],
+  ...[6, 8, 12].map((indent): [string, string, string] => [`a block at ${indent} spaces`, claims(indent), claims(2)]),
+])('one fix repairs %s', (_, text, repaired) => {
+  expect(check(text).map(({ fix }) => fix && fixed(text, fix))).toEqual([repaired])
+  expect(check(repaired)).toEqual([])
+})
+
+test('a block with a mistake of its own moves out to its place, unless it would take in what follows', () => {
+  const faulty = (indent: number): string => claims(indent).replace('1Gi', '1GB')
+  const [move, quantity] = check(faulty(6))
+  expect([fixed(faulty(6), move!.fix!), quantity?.type]).toEqual([faulty(2), 'wrong-type'])
+  expect(check(`${faulty(6)}      hostname: a\n`).map(({ fix }) => fix)).toEqual([undefined])
+})
+
+test('no fix repeats a key, or moves a field that is in its place', () => {
+  const texts = [policy('\n    app: a\n    matchLabels: {b: c}'), preference(...term.toSpliced(2, 0, 'weight: 1'))]
+  expect(texts.map((text) => check(text).map(({ fix }) => fix))).toEqual([[undefined], [undefined]])
+})
+
+test('wording of selectors and long paths', () => {
+  const texts = [
+    policy('\n    app: a'),
+    policy('\n    app: [a]'),
+    service('none'),
+    service('nothing'),
+    operator('Equals'),
+    preference('weight: 1', ...term),
+    preference('weight: 1', 'podAffinityTerm:', '  labelSelector: {}'),
+    claims(6),
+  ]
+  expect(texts.flatMap((text) => check(text).map((mistake) => mistake.text))).toMatchInlineSnapshot(`
+    [
+      "\`spec.podSelector\` has no field \`app\`. Put it under \`matchLabels\`.",
+      "\`spec.podSelector\` has no field \`app\`. Its fields are \`matchLabels\` and \`matchExpressions\`.",
+      "\`spec.clusterIP\` cannot be \`none\`. Did you mean \`None\`?",
+      "\`spec.clusterIP\` cannot be \`nothing\`. It must be a valid IP address.",
+      "\`spec.podSelector.matchExpressions[0].operator\` cannot be \`Equals\`. It must be \`DoesNotExist\`, \`Exists\`, \`In\` or \`NotIn\`.",
+      "\`preferredDuringSchedulingIgnoredDuringExecution[0]\` has no field \`labelSelector\`. Put it under \`podAffinityTerm\`.",
+      "\`podAffinityTerm.topologyKey\` is required. Add it.",
+      "\`volumeClaimTemplates\` is indented by 6 spaces. Indent it by 2 spaces in total, and move the 7 lines below it by the same amount.",
+    ]
+  `)
+})
+
 test('a password that reads as an alias is not repeated', () => {
   const mistakes = check(map('stringData:\n  password: *hunter2').replace('ConfigMap', 'Secret'))
   expect(mistakes.map(({ text }) => text.includes('hunter2'))).toEqual([false])

@@ -4,11 +4,11 @@ import { nearestNames } from '../../../api/machinery/nearest-name.ts'
 import { code, didYouMean, listOf, only, plain, withArticle } from '../base/advice.ts'
 import { pathsTo } from '../base/shape.ts'
 import type { Document, DocumentEntry, SchemaViolation } from './document.ts'
+import { isLongPath, shownField } from './field-names.ts'
 import type { Mistake } from './mistake.ts'
+import { fewFieldsMax, holderOf, nestingFix, outdentFix, type UnknownField } from './nesting.ts'
 import { keyRange, scalarFix } from './ranges.ts'
 import { wrongType } from './values.ts'
-
-type UnknownField = SchemaViolation & { readonly type: 'unknown-field' }
 
 const atKey = (document: Document, entry: DocumentEntry, text: string): Mistake => ({
   type: 'unknown-field',
@@ -40,7 +40,7 @@ export function misspelling(document: Document, problem: SchemaViolation): Mista
   if (isUnspaced(problem)) return spaceAfterColon(document, problem)
   const meant = within.absent?.includes(key) ? undefined : only(nearestNames(key, within.fields.keys()))
   if (!meant) return undefined
-  const text = `${parent ? code(parent) : 'the object'} has no field ${code(key)}. ${didYouMean(meant)}`
+  const text = `${parent ? shownField(parent) : 'the object'} has no field ${code(key)}. ${didYouMean(meant)}`
   const isTaken = document.entries.some((entry) => entry.parent === parent && entry.key === meant)
   return {
     ...atKey(document, problem, text),
@@ -49,7 +49,10 @@ export function misspelling(document: Document, problem: SchemaViolation): Mista
 }
 
 /** Finds where the kind has a field of this name, if that is in one or two places. */
-export function homesOf({ resource, entries }: Document, { key, parent, within }: UnknownField): string[] | undefined {
+export function homesOf({ resource, entries }: Document, problem: UnknownField): string[] | undefined {
+  const { key, parent, within } = problem
+  const holder = holderOf(problem)
+  if (holder) return [[parent, holder, key].filter(Boolean).join('.')]
   const below = pathsTo(within, key).map((each) => (parent + each).replace(/^\./, ''))
   const anywhere = resource ? pathsTo(resource.shape(), key).map((each) => each.slice(1)) : []
   const has = (home: string): boolean =>
@@ -58,18 +61,34 @@ export function homesOf({ resource, entries }: Document, { key, parent, within }
   return homes.find((paths) => paths.length > 0 && paths.length <= 2)
 }
 
-function unknownField(document: Document, problem: UnknownField): string {
-  const { resource } = document
-  const { key, parent, within } = problem
-  const lack = `${parent ? code(parent) : withArticle(resource?.kind ?? 'object')} has no field ${code(key)}`
-  if (within.absent?.includes(key))
-    return `${lack} in this cluster's release of Kubernetes. Remove it, or use a release that has it`
-  const homes = homesOf(document, problem)
-  if (homes) return `${lack}. Move it to ${listOf(homes, 'or')}`
+function remedyFor({ resource }: Document, { key, parent, within }: UnknownField, homes: string[] | undefined): string {
+  if (homes?.every((home) => isLongPath(home) && home.startsWith(`${parent}.`))) {
+    const below = homes.map((home) => home.slice(parent.length + 1, -key.length - 1))
+    return `Put it under ${listOf(below, 'or')}`
+  }
+  if (homes) return `Move it to ${listOf(homes, 'or')}`
+  const fields = [...within.fields.keys()]
+  if (fields.length === 0) return 'Remove it'
+  if (fields.length <= fewFieldsMax)
+    return `${fields.length > 1 ? 'Its fields are' : 'Its only field is'} ${listOf(fields, 'and', fewFieldsMax)}`
   const explained = plain(
     `${resource?.singular || resource?.plural}.${parent.replace(/\[\d+\]/g, '')}`.replace(/\.$/, ''),
   )
-  return `${lack}. Run ${code(`kubectl explain ${explained}`)} to list its fields`
+  return `Run ${code(`kubectl explain ${explained}`)} to list its fields`
+}
+
+function unknownField(document: Document, problem: UnknownField): Mistake {
+  const { key, parent, within } = problem
+  const lack = `${parent ? shownField(parent) : withArticle(document.resource?.kind ?? 'object')} has no field ${code(key)}`
+  const saying = (text: string): Mistake => atKey(document, problem, text)
+  if (within.absent?.includes(key))
+    return saying(`${lack} in this cluster's release of Kubernetes. Remove it, or use a release that has it`)
+  const holder = holderOf(problem)
+  if (holder) return { ...saying(`${lack}. Put it under ${code(holder)}`), fix: nestingFix(document, problem, holder) }
+  const homes = homesOf(document, problem)
+  const home = homes && only(homes)
+  const fix = home === undefined ? undefined : outdentFix(document, problem, home)
+  return { ...saying(`${lack}. ${remedyFor(document, problem, homes)}`), fix }
 }
 
 const keysByParent = new WeakMap<Document['entries'], Map<string, string[]>>()
@@ -109,7 +128,7 @@ function unquotedKey(document: Document, problem: UnknownField): Mistake {
 export function schemaProblem(document: Document, problem: SchemaViolation): Mistake {
   if (problem.type === 'wrong-type') return wrongType(document, problem)
   if (problem.type === 'unknown-field' && problem.within.fields.has(problem.key)) return unquotedKey(document, problem)
-  if (problem.type === 'unknown-field') return atKey(document, problem, unknownField(document, problem))
-  const text = `${code(problem.path)} is set twice, and only the last value counts. Remove one of them`
+  if (problem.type === 'unknown-field') return unknownField(document, problem)
+  const text = `${shownField(problem.path)} is set twice, and only the last value counts. Remove one of them`
   return { ...atKey(document, problem, text), type: 'syntax', level: 'remark' }
 }

@@ -13,7 +13,9 @@ import type { ClusterState, DiscoveredResource } from '../base/cluster-state.ts'
 import { changeAtSource } from '../base/owners.ts'
 import { anyShape, type Shape } from '../base/shape.ts'
 import { servedKind, validate, validationErrors } from '../base/validation.ts'
+import { acceptedSpelling, acceptedValues } from './accepted-values.ts'
 import { celMistake } from './cel.ts'
+import { shownField } from './field-names.ts'
 
 export interface InvalidField {
   readonly field: string
@@ -172,11 +174,8 @@ const cronFields = 'Write the minute first, and then the hour, the day of the mo
 
 const detailLengthMax = 240
 const ruleSubject = /^\S* in body |^a (?:lowercase RFC 1123 \w+|DNS-1035 label|valid [a-z ]+?) (?=must )/
-const fieldLengthMax = 100
-
-/** Keeps the end of a long path, as in a CustomResourceDefinition's schema. */
-const shownField = (field: string): string =>
-  code(field.length > fieldLengthMax ? `…${field.slice(-fieldLengthMax / 2).replace(/^[^.]*\./, '')}` : field)
+/** The detail of a missing field's error that says no more than that. */
+const emptinessRule = /^(?:can ?not|must not|may not) be empty$/
 
 /** Finds the values that an error lists as the only ones allowed. */
 function supportedValues({ detail }: FieldError): string[] | undefined {
@@ -185,9 +184,10 @@ function supportedValues({ detail }: FieldError): string[] | undefined {
 }
 
 /** Words an error's detail as a sentence, without the examples, patterns and dumps that upstream adds. */
-function ruleText(error: FieldError): string {
-  const values = supportedValues(error)?.filter((each) => each !== '')
+function ruleText(error: FieldError, allowed: readonly string[] | undefined): string {
+  const values = allowed?.filter((each) => each !== '')
   if (values) return `It must be ${listOf(values, 'or', 8)}`
+  if (error.type === 'FieldValueRequired' && emptinessRule.test(error.detail)) return ''
   const detail = error.detail.replace(ruleSubject, '')
   if (detail.startsWith("should match '"))
     return `It does not have the form that its CustomResourceDefinition requires. ${code('kubectl explain')} describes the field`
@@ -221,15 +221,18 @@ export function explainError(
   if (typeof badValue === 'string' && /^\d+$/.test(badValue) && detail.startsWith('must contain at least one letter'))
     return { field, text: `${subject} is in quotes, so it is read as a port's name. Remove the quotes`, isQuoted: true }
   const shape = stepsOf(field).reduce(shapeAt, resource.shape())
-  const values = supportedValues(error) ?? (shape.is === 'scalar' ? shape.values : undefined)
-  const meant = values && typeof badValue === 'string' ? only(nearestNames(badValue, values)) : undefined
+  const isUnlisted = type === 'FieldValueInvalid' && resource.kind !== 'Secret'
+  const allowed = supportedValues(error) ?? (isUnlisted ? acceptedValues(resource, object, error) : undefined)
+  const values = allowed ?? (shape.is === 'scalar' ? shape.values : undefined)
+  const near = values && typeof badValue === 'string' ? only(nearestNames(badValue, values)) : undefined
+  const meant = near ?? (isUnlisted ? acceptedSpelling(resource, object, error) : undefined)
   if (meant)
     return {
       field,
       text: `${subject} cannot be ${shown(badValue)}. ${didYouMean(meant)}`,
       typo: [String(badValue), meant],
     }
-  const rule = ruleText(error)
+  const rule = ruleText(error, allowed)
   const why = rule && `. ${rule}`
   const stored = valueAt(object, field)
   if (type === 'FieldValueRequired' && rule && isObject(stored) && Object.keys(stored).length > 0)

@@ -6,6 +6,7 @@ import { nearestNames } from '../../../api/machinery/nearest-name.ts'
 import { code } from '../base/advice.ts'
 import { isCollection, isJson, objectsIn, type Document, type DocumentEntry, type SchemaViolation } from './document.ts'
 import { excerptAround, isItem, keyColumn } from './excerpt.ts'
+import { shownField } from './field-names.ts'
 import type { Mistake } from './mistake.ts'
 import { indentOf, isContent, isKeyLine, outlineOf } from './outline.ts'
 import { lineRange } from './ranges.ts'
@@ -52,7 +53,9 @@ function* shiftsAt(lines: readonly string[], line: number, columns: ReadonlySet<
   const withSiblings = blockLength(lines, line, (next) => indentOf(next) < indent)
   // A parser stops where the indentation of the first line ends, and ignores the rest.
   const isFirst = line === lines.findIndex(isContent)
-  for (const shift of new Set([...shifts, -indent, indentOf(lines[line - 1] ?? '') - indent])) {
+  // A block that was pasted at the end of a deep one may belong to any ancestor.
+  const outward = [...columns].filter((column) => column < indent).map((column) => column - indent)
+  for (const shift of new Set([...shifts, -indent, indentOf(lines[line - 1] ?? '') - indent, ...outward])) {
     if (shift === 0 || !columns.has(indent + shift) || (shift > 0 && isFirst)) continue
     // A block that is too far left takes in the siblings that follow it, so it may end at any of them.
     const ends = lines
@@ -69,7 +72,10 @@ function* shiftsAt(lines: readonly string[], line: number, columns: ReadonlySet<
         text && ' '.repeat(Math.max(0, indentOf(text) + shift)) + text.slice(indentOf(text))
       const problem = `${labelOf(own)} is ${indent === 0 ? 'not indented' : `indented by ${spaces(indent)}`}`
       const below = count === 2 ? 'the line below it' : `the ${count - 1} lines below it`
-      const title = indent + shift === 0 ? 'Remove the indentation' : `Indent it by ${spaces(indent + shift)}`
+      const title =
+        indent + shift === 0
+          ? 'Remove the indentation'
+          : `Indent it by ${spaces(indent + shift)}${indent > 0 ? ' in total' : ''}`
       const text = `${problem}. ${title}${count > 1 ? `, and move ${below} by the same amount` : ''}`
       yield { line, count, change, text, title }
     }
@@ -217,7 +223,7 @@ function possibleParents(lines: readonly string[], line: number, repairs: readon
     const parent = entriesIn(result).find((entry) => entry.line === line)?.parent
     if (parent && !edit.isPunctuation) choices.set(parent, indentOf(result.lines[line] ?? ''))
   }
-  const ways = [...choices].map(([parent, indent]) => `by ${spaces(indent)} for ${code(parent)}`)
+  const ways = [...choices].map(([parent, indent]) => `by ${spaces(indent)} in total for ${shownField(parent)}`)
   const remedy =
     ways.length === 2 ? `Indent it ${ways.join(', or ')}` : 'Line it up with the other fields of the same parent'
   return `${labelOf(lines[line] ?? '')} is not indented correctly. ${remedy}`
@@ -259,5 +265,9 @@ export function layoutMistake(document: Document, near: number): Mistake | undef
   if (new Set(best.map(({ result }) => JSON.stringify(isParsed ? result.value : result.lines))).size > 1)
     return isOneLine ? { ...place, text: possibleParents(lines, line, best), guess: edits } : undefined
   const parent = count === 1 && !isPunctuation && entriesIn(first.result).find((entry) => entry.line === line)?.parent
-  return { ...place, text: parent ? `${text}, so that it belongs to ${code(parent)}` : text, fix: { title, edits } }
+  return {
+    ...place,
+    text: parent ? `${text}, so that it belongs to ${shownField(parent)}` : text,
+    fix: { title, edits },
+  }
 }

@@ -145,8 +145,9 @@ function* schemaMistakes(document: Document, object: Document, examination: Exam
       yield layout
       return true
     }
-    const mistake = graded(layout ?? misspelling(object, problem) ?? schemaProblem(object, problem))
-    if (move && !mistake.level && !mistake.fix) moves.add(move)
+    const single = layout ?? misspelling(object, problem)
+    const mistake = graded(single ?? schemaProblem(object, problem))
+    if (move && !mistake.level && !single?.fix) moves.add(move)
     yield mistake
   }
   return false

@@ -5,6 +5,7 @@ import { targetOf } from '../../../api/machinery/codec/yaml-values.ts'
 import { code, withArticle } from '../base/advice.ts'
 import type { ScalarShape, Shape } from '../base/shape.ts'
 import { accepts, isCollection, valueOf, type Document, type SchemaViolation } from './document.ts'
+import { shownField } from './field-names.ts'
 import type { Mistake } from './mistake.ts'
 import { lineRange, nodeRange, scalarFix, valueRange } from './ranges.ts'
 
@@ -35,17 +36,17 @@ function wrongScalar(document: Document, problem: WrongType, wanted: ScalarShape
   const { path, parent, node } = problem
   const { text, kind } = targetOf(node)
   const value = valueOf(node)
-  const must = `${code(path)} must be ${scalarNouns[wanted.type]}`
+  const must = `${shownField(path)} must be ${scalarNouns[wanted.type]}`
   if (wanted.format === 'Quantity') return wrongQuantity(document, problem, wanted)
   if (wanted.format === 'bytes')
     return {
       text:
         document.resource?.kind === 'Secret' && parent === 'data'
           ? "the values in a Secret's `data` must be in base64. Encode this value, or put it under `stringData`"
-          : `${code(path)} must be in base64. Encode this value`,
+          : `${shownField(path)} must be in base64. Encode this value`,
     }
   if (wanted.format?.endsWith('Time'))
-    return { text: `${code(path)} must be a date and time. Write it like \`2025-01-31T12:00:00Z\`` }
+    return { text: `${shownField(path)} must be a date and time. Write it like \`2025-01-31T12:00:00Z\`` }
   if (wanted.type === 'string') {
     const fix = scalarFix(document, { ...node, kind: node.kind === 'plain' ? 'string' : node.kind }, text, 'Add quotes')
     const example = document.resource?.kind === 'Secret' ? '' : `, as in ${code(`"${text}"`)}`
@@ -65,7 +66,7 @@ function wrongScalar(document: Document, problem: WrongType, wanted: ScalarShape
       : { text: `${must}, ${problem}. ${remedy}` }
   if (wanted.type === 'boolean') return change(`not ${code(text)}`, 'Write one of the two, without quotes')
   if (Number.isInteger(value))
-    return { text: `${code(text)} does not fit in ${code(path)}. Use a number with fewer digits` }
+    return { text: `${code(text)} does not fit in ${shownField(path)}. Use a number with fewer digits` }
   if (typeof value === 'number') return change(`but ${code(text)} has a fraction`, 'Round it')
   if (typeof value === 'boolean')
     return change(`but YAML reads ${code(text)} as ${code(String(value))}`, 'Write a number')
@@ -94,7 +95,7 @@ function explained(document: Document, problem: WrongType): Explanation {
   const isList = targetOf(node).kind === 'sequence'
   if (wanted.is === 'list')
     return {
-      text: `${code(path)} must be a list. Start each of its items with ${code('- ')}`,
+      text: `${shownField(path)} must be a list. Start each of its items with ${code('- ')}`,
       fix: bracketed(document, problem, wanted.items),
     }
   if (wanted.is !== 'scalar') {
@@ -103,14 +104,14 @@ function explained(document: Document, problem: WrongType): Explanation {
     const text = isList
       ? `must not be a list. Give it ${example}, without dashes`
       : `must not be a single value. Give it ${example}`
-    return { text: `${code(path)} ${text}` }
+    return { text: `${shownField(path)} ${text}` }
   }
   if (!isCollection(node)) return wrongScalar(document, problem, wanted)
   if (key === 'matchLabels')
     return {
-      text: `${code(parent)} has no ${code(key)} in ${withArticle(document.resource?.kind ?? 'object')}. Put the labels directly under ${code(parent)}`,
+      text: `${shownField(parent)} has no ${code(key)} in ${withArticle(document.resource?.kind ?? 'object')}. Put the labels directly under ${shownField(parent)}`,
     }
-  const must = `${code(path)} must be ${scalarNouns[wanted.type]}`
+  const must = `${shownField(path)} must be ${scalarNouns[wanted.type]}`
   if (isList) return { text: `${must}, not a list. Give it a single value` }
   const remedy = wanted.type === 'string' ? 'If it is text, put it in quotes' : 'Give it a single value'
   return {
