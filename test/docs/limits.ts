@@ -257,7 +257,7 @@ until the lab stops. It does not remember changes of mode or owner.
 | What | Limit |
 | --- | --- |
 | A manifest in the editor | ${size(editor.charactersMax)} and ${count(editor.objectsMax)} objects |
-| The editor's check | ${size(hintManifests.manifestBytesMax)} and ${count(manifestCheck.mistakesMax)} mistakes |
+| The editor's check | ${size(hintManifests.manifestBytesMax)} and ${count(manifestCheck.mistakesMax)} mistakes. A document whose aliases expand it many times over is not checked. |
 | The Logs tab | ${count(logTab.linesMax)} lines, from the last ${count(unexported.logTail)} of up to ${count(unexported.logStreams)} containers. Its search reads their whole logs. |
 | Port forwards | ${count(forwards.forwardsMax)} |
 | The picture of [Devices](objects.md#devices) | ${count(unexported.lanes)} nodes a page, ${count(unexported.deviceRequests)} requests for each node, and ${count(unexported.devicePods)} pods and ${count(unexported.devices)} devices in a row. A count opens the rest. |
