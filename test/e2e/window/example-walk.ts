@@ -15,7 +15,7 @@ export async function walkExample(page: Page, bridge: Bridge): Promise<void> {
     await button('Back to Things to try').click()
   }
   const path = 'shop/services/storefront/page.js'
-  const source = (): Promise<string> => bridge.call('workspace.read', { path })
+  const source = (): Promise<string | null> => bridge.call('workspace.read', { path })
 
   await button('Open the example shop').click()
   await order()
@@ -29,7 +29,7 @@ export async function walkExample(page: Page, bridge: Bridge): Promise<void> {
   await bridge.call('faults.powerOn', { machine: 'worker-3' })
   await button('Power off: Power off a zone').waitFor()
 
-  const base = await source()
+  const base = (await source())!
   await bridge.call('workspace.write', { path, base, text: '// mine' })
   await button('Put the shop back…').click()
   await page.getByRole('alertdialog').getByText('services/storefront/page.js').waitFor()
@@ -43,7 +43,7 @@ export async function walkExample(page: Page, bridge: Bridge): Promise<void> {
 
   await bridge.call('lab.switch', { name: 'standard' })
   await button('Open the example shop').waitFor()
-  await expect(source()).rejects.toThrow(path)
+  expect(await source()).toBeNull()
   await button('Open the example shop').click()
   await page.getByRole('region', { name: 'Things to try' }).waitFor()
   expect((await bridge.call('lab.list', null)).map(({ name }) => name).sort()).toEqual(['example', 'standard'])
