@@ -87,6 +87,7 @@ export type WriteAction = 'create' | 'update' | 'scale' | 'status' | 'delete'
 export interface ObservedWrite {
   readonly spanId: number
   readonly client: string
+  readonly isUsers: boolean
   readonly action: WriteAction
   readonly kind: string
   readonly name: string

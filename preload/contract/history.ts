@@ -1,6 +1,7 @@
 /** The history of what components did, by time, command and object. */
 
 import type { ComponentName } from './components.ts'
+import type { CommandName } from './invocation.ts'
 import type { ObjectDelta } from './object-delta.ts'
 import type { Story, StepFocus } from './story.ts'
 import type { ObjectKey, RecordFacts, RecordKind } from './topics/records.ts'
@@ -10,12 +11,10 @@ import type { ComponentWork, RecordPick } from './work.ts'
  * What begins a story: one run of a cluster tool, the requests that one client sent together, a fault, or something
  * that the cluster does by itself.
  */
-export interface CommandSummary {
+export interface CommandSummary extends CommandName {
   /** The same in a branch that includes the command. */
   readonly id: string
   readonly origin: 'command' | 'fault' | 'cluster'
-  /** The program and its subcommand, such as `kubectl apply`. */
-  readonly title: string
   /** With secret values masked. Absent for a client outside the lab, of which only the requests are known. */
   readonly argv?: readonly string[]
   /** The terminal line that ran it. */

@@ -1,3 +1,4 @@
+import type { CommandName } from '../invocation.ts'
 import type { ServiceConnection } from './node-network.ts'
 import type { ObjectKey } from './object-key.ts'
 import type { DecisionValues } from './decision-values.ts'
@@ -56,7 +57,7 @@ export type Wait =
 export interface Handover {
   readonly wait: Wait
   /** The story in which the wait began. */
-  readonly from: { readonly id: string; readonly title: string } | undefined
+  readonly from: (CommandName & { readonly id: string }) | undefined
   /** The awaited object that has just changed. Absent if the object has already made progress. */
   readonly supply: ObjectKey | undefined
 }

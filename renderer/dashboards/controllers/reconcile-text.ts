@@ -59,8 +59,7 @@ function namedActionText(group: WriteGroup, chosen?: string): string {
 }
 
 /** A command stands in the sentence's lead already. */
-export const clientText = ({ client }: ObservedWrite): string =>
-  /^(kubectl|helm|curl)\b/.test(client) ? 'You' : client
+export const clientText = ({ client, isUsers }: ObservedWrite): string => (isUsers ? 'You' : client)
 
 /** The loops that its main writes woke, other than itself. */
 export function wokenLoops(reconcile: ObservedReconcile, pod?: string): WokenLoop[] {

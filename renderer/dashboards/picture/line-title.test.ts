@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest'
 import { lineTitle } from './line-title.ts'
 
-const typed = (title, failed = false) => ({ title, failed, notable: !title.includes('get'), argv: title.split(' ') })
+function typed(title, failed = false) {
+  const [program, ...subcommands] = title.split(' ')
+  return { title, failed, notable: !title.includes('get'), invocation: { program, subcommands } }
+}
 const shown = (...line) => lineTitle(line).map(({ words, failed }) => `${words}${failed ? '!' : ''}`)
 
 test('a line names its program once, and a repeated command once', () => {

@@ -4,8 +4,8 @@ import { hasApplied } from './picture-turn.ts'
 
 function ran(line: string, fields: Partial<CommandSummary> = {}): CommandSummary {
   const argv = line.split(' ')
-  const title = argv.slice(0, 2).join(' ')
-  return { title, argv, exitCode: 0, failed: false, wrote: true, changed: true, ...fields } as CommandSummary
+  const invocation = { program: argv[0], subcommands: argv.slice(1, 2) }
+  return { invocation, argv, exitCode: 0, failed: false, wrote: true, changed: true, ...fields } as CommandSummary
 }
 const apply = 'kubectl apply -f web.yaml'
 const refused = { exitCode: 1, failed: true, changed: false }

@@ -1,4 +1,5 @@
 import { computed, watch } from 'vue'
+import { isRunOf } from '../../../preload/contract/invocation.ts'
 import { failureIn, lineOf } from '../../../main/explain/story/share/typed-line.ts'
 import type { CommandSummary } from '../../../preload/contract/history.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
@@ -11,11 +12,10 @@ import { editorIn, savePosition } from './editor-view.ts'
 const nextCommandMs = 400
 
 /** Other changes, such as creating a namespace, only prepare for what is being written. */
-function sendsFiles({ title, argv = [] }: CommandSummary): boolean {
-  if (/^helm (install|upgrade)/.test(title)) return true
-  return (
-    /^kubectl (apply|create|replace)/.test(title) && argv.some((word) => /^(-f|-k|--filename|--kustomize)/.test(word))
-  )
+function sendsFiles(command: CommandSummary): boolean {
+  if (isRunOf(command, 'helm', 'install', 'upgrade')) return true
+  const namesFiles = (command.argv ?? []).some((word) => /^(-f|-k|--filename|--kustomize)/.test(word))
+  return namesFiles && isRunOf(command, 'kubectl', 'apply', 'create', 'replace')
 }
 
 /** Tells whether a typed line has changed the cluster from files, and nothing in it was refused or still may be. */

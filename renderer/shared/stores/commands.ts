@@ -1,5 +1,6 @@
 import { defineStore } from 'pinia'
 import { computed } from 'vue'
+import { isRunOf } from '../../../preload/contract/invocation.ts'
 import type { CommandSummary } from '../../../preload/contract/history.ts'
 import { soughtAt } from '../bridge/past.ts'
 import { useLatest } from '../bridge/stream.ts'
@@ -31,7 +32,7 @@ export const useCommands = defineStore('commands', () => {
     /** A learner looks at the result of a change before asking about it, so in a lesson a look does not count. */
     latest: computed(() => {
       const newest = everything.value.find(({ origin }) => origin !== 'cluster')
-      const isLook = lesson.state && !newest?.failed && /^kubectl (get|describe)/.test(newest?.title ?? '')
+      const isLook = lesson.state && !newest?.failed && isRunOf(newest, 'kubectl', 'get', 'describe')
       return (isLook && latestWrite.value) || newest
     }),
     /** Call it before an action. Its result lists the writes since then, which may reach the window after the action's answer. */

@@ -28,6 +28,10 @@ test.each([
   ['kubectl create configmap a', { changed: true, failed: false, notable: true }],
   ['kubectl create configmap a', { changed: false, failed: true, notable: true }],
   ['kubectl create configmap b --dry-run=server', { changed: false, notable: false }],
+  [
+    'kubectl -n default create configmap c --dry-run=server',
+    { invocation: { program: 'kubectl', subcommands: ['create', 'configmap'] } },
+  ],
   ['ssh worker-1 crictl ps', { title: 'crictl ps', machine: 'worker-1', exitCode: 0 }],
 ])('logs %s', async (line, summary) => {
   await run(line)

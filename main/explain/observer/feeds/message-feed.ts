@@ -3,7 +3,8 @@ import type { Kernel } from '../../../kernel/kernel.ts'
 import type { Delivery, Network } from '../../../kernel/network/network.ts'
 import type { NetworkStack } from '../../../kernel/network/stack.ts'
 import type { Span } from '../../../kernel/trace.ts'
-import { sessionCommand } from '../recording/traffic-owners.ts'
+import { invocationOf } from '../history/command.ts'
+import { opensSession } from '../recording/traffic-owners.ts'
 import type { MessageBatch, MessageFlow, MessageQuery, PathEnd } from '../../../../preload/contract/observe.ts'
 import { isEventful, liveMsAfter } from '../../../../preload/contract/eventful.ts'
 import { hasNoPodObject } from '../../../node/network/policy/node-policies.ts'
@@ -136,9 +137,10 @@ export class MessageFeed {
 }
 
 /** A pod's own calls descend from the request that created it, but are the user's only if the command named a program. */
-function isApplications({ message: { kind } }: Delivery, { end, attributes: { method, command } }: Span): boolean {
-  if ((kind !== 'traffic' && kind !== 'dns') || end === undefined) return false
-  return method !== undefined && command !== undefined && !sessionCommand.test(String(command))
+function isApplications({ message: { kind } }: Delivery, root: Span): boolean {
+  if ((kind !== 'traffic' && kind !== 'dns') || root.end === undefined) return false
+  const invocation = invocationOf(root)
+  return root.attributes.method !== undefined && invocation !== undefined && !opensSession(invocation)
 }
 
 function endOf(stack: NetworkStack, port: number, dialer: string): PathEnd {

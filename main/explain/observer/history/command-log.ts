@@ -12,7 +12,7 @@ import type { LineStart, ProgramRun, RunStart } from '../../../node/runtime/proc
 import { sameReference } from '../../objects/object.ts'
 import type { WatchedRequest } from '../evidence/api-calls.ts'
 import { Changes } from './changes.ts'
-import { Command, momentOf, textMax, titleOf } from './command.ts'
+import { Command, momentOf, nameOf, textMax } from './command.ts'
 import { ObjectWrites, writeOf, type LoggedWrite } from './object-writes.ts'
 import { isClient, isKernelSetting, mayChangeUnseen } from './programs.ts'
 import { Stories } from './stories.ts'
@@ -193,7 +193,7 @@ export class CommandLog {
       command = this.#programs.find((each) => each.command.story.id === commandId && !each.command.root)?.command
       if (!command) {
         const client = this.#client(({ machine }) => machine === machineOf(root.where))
-        command = new Command(this.#kernel, root, titleOf(root), client?.run)
+        command = new Command(this.#kernel, root, nameOf(root), client?.run)
         command.story = this.stories.get(String(commandId)) ?? command
       }
     }

@@ -3,6 +3,7 @@ import type { ComponentFault } from '../../../../preload/contract/component-heal
 import type { ComponentName } from '../../../../preload/contract/components.ts'
 import type { LabEvidence } from '../../../../preload/contract/evidence.ts'
 import type { CommandSummary } from '../../../../preload/contract/history.ts'
+import type { Invocation } from '../../../../preload/contract/invocation.ts'
 import type { ExactMoment } from '../../../../preload/contract/moment.ts'
 import { machineOf, processOf } from '../../../../preload/contract/process-id.ts'
 import type { Kernel } from '../../../kernel/kernel.ts'
@@ -54,7 +55,10 @@ export class Command {
   readonly deleted: string[] = []
   readonly components = new Set<ComponentName>()
   origin: CommandSummary['origin'] = 'command'
-  title: string
+  /** What it ran, or else a description. */
+  name: Invocation | string
+  /** It wrote more than its description says. */
+  didMore = false
   /** For a fault or an edit of a file: what the user did, as marked text that can follow "you". */
   pastAction: string | undefined
   lineId: string | undefined
@@ -93,15 +97,25 @@ export class Command {
   /** Some of its records were dropped. */
   partial = false
 
-  constructor(kernel: Kernel, span: Pick<Span, 'id' | 'start' | 'where'>, title: string, run?: ProgramRun) {
+  constructor(kernel: Kernel, span: Pick<Span, 'id' | 'start' | 'where'>, name: Invocation | string, run?: ProgramRun) {
     // Span ids start again when the lab does.
     this.id = `${Math.round(span.start).toString(36)}-${span.id.toString(36)}`
     const machine = machineOf(span.where)
     this.machine = machine === 'outside' ? '' : machine
     this.startedAt = this.activeAt = span.start
     this.before = momentOf(kernel)
-    this.title = title
+    this.name = name
     this.run = run
+  }
+
+  get invocation(): Invocation | undefined {
+    return typeof this.name === 'string' ? undefined : this.name
+  }
+
+  get title(): string {
+    const { name } = this
+    if (typeof name !== 'string') return [name.program, ...name.subcommands].join(' ')
+    return this.didMore ? `${name} and more` : name
   }
 
   get failed(): boolean {
@@ -131,15 +145,23 @@ export class Command {
       ...(this.calls && { hasCalls: true }),
       components: [...this.components],
     }
-    return { id, origin, title, machine, startedAt, rootIds, ...typed, ...outcome }
+    return { id, origin, title, invocation: this.invocation, machine, startedAt, rootIds, ...typed, ...outcome }
   }
 }
 
+/** Reads the command that a client names in its `kubectl-command` header. A debugger's step describes itself there. */
+export function invocationOf({ attributes: { command, stepped } }: Span): Invocation | undefined {
+  if (command === undefined || stepped) return undefined
+  const [program = '', ...subcommands] = String(command).split(' ')
+  return { program, subcommands }
+}
+
 /** "window" and "client" (no User-Agent) are no program's name, so the request stands for them. */
-export function titleOf({ where, attributes: { command, method, path } }: Span): string {
-  if (command !== undefined) return String(command)
-  const agent = processOf(where)
-  if (agent !== 'window' && agent !== 'client') return agent
+export function nameOf(root: Span): Invocation | string {
+  const { command, method, path } = root.attributes
+  if (command !== undefined) return invocationOf(root) ?? String(command)
+  const agent = processOf(root.where)
+  if (agent !== 'window' && agent !== 'client') return { program: agent, subcommands: [] }
   const [route = ''] = String(path).split('?')
   return `${verbs[String(method)] ?? 'Change'} ${route.replace(/^\/(api|apis\/[^/]+)\/[^/]+\/(namespaces\/[^/]+\/(?=.))?/, '')}`
 }

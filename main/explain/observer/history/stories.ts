@@ -6,7 +6,7 @@ import { shortText } from '../../../kernel/short-text.ts'
 import type { Span } from '../../../kernel/trace.ts'
 import type { ProgramRun, UserCommand } from '../../../node/runtime/processes/user-commands.ts'
 import { isTestedIn } from '../../../programs/shell/syntax/tested-commands.ts'
-import { Command, discoveryPath, textMax, titleOf } from './command.ts'
+import { Command, discoveryPath, nameOf, textMax } from './command.ts'
 import { CallPaths } from './call-paths.ts'
 import type { CallTrace } from '../../../kernel/network/call-trace.ts'
 
@@ -88,8 +88,8 @@ export class Stories {
   }
 
   /** Adds what a client outside the lab did without a request to the API. */
-  addOutside(title: string, start: number): Command {
-    return this.#add(new Command(this.#kernel, { id: -++this.#outsideCount, start, where: '@outside' }, title))
+  addOutside(name: Command['name'], start: number): Command {
+    return this.#add(new Command(this.#kernel, { id: -++this.#outsideCount, start, where: '@outside' }, name))
   }
 
   /** The story of a call that the user has asked to see. A branch lacks it, so it takes none of the other IDs. */
@@ -111,7 +111,7 @@ export class Stories {
   /** The story of something that the cluster does by itself. A repetition continues it. */
   ofCluster(title: string, now: number, withinMs: number): Command {
     for (const command of this.#commands.values())
-      if (command.origin === 'cluster' && command.title === title && now - command.activeAt < withinMs) return command
+      if (command.origin === 'cluster' && command.name === title && now - command.activeAt < withinMs) return command
     return Object.assign(this.addOutside(title, now), { origin: 'cluster' })
   }
 
@@ -122,7 +122,8 @@ export class Stories {
     const ofLine = (line && this.#byLine.get(line)) ?? new Map<string, Command>()
     const command = (entry.story = this.get(ofLine.get(words)?.id ?? '') ?? this.#add(entry))
     if (command === entry) {
-      if (/^[a-z][a-z-]*$/.test(argv[1] ?? '')) command.title += ` ${argv[1]}`
+      const subcommands = argv.slice(1, 2).filter((word) => /^[a-z][a-z-]*$/.test(word))
+      command.name = { program: tool.span.name, subcommands }
       command.start = { argv, line: line && { text: shortText(line.text, textMax) } }
       command.lineId = line && ([...ofLine.values()][0] ?? command).id
       if (line && ofLine.size < othersMax) this.#byLine.set(line, ofLine.set(words, command))
@@ -146,12 +147,11 @@ export class Stories {
   }
 
   requested({ story: command, entered }: Command, root: Span): void {
-    const { command: title, method } = root.attributes
+    const { command: named, method } = root.attributes
     if (!this.#commands.has(command.id)) this.#add(command)
     command.entered ??= entered
-    if (command.rootIds.length === 0 && title !== undefined) command.title = String(title)
-    else if (!command.start && command.wrote && method !== 'GET' && !command.title.startsWith(titleOf(root)))
-      command.title = command.title.replace(/( and more)?$/, ' and more')
+    if (command.rootIds.length === 0 && named !== undefined) command.name = nameOf(root)
+    else if (!command.invocation && command.wrote && method !== 'GET') command.didMore ||= command.name !== nameOf(root)
     const [path = ''] = String(root.attributes.path ?? '').split('?')
     const isListed = command.rootIds.length === 0 || !discoveryPath.test(path)
     if (isListed && command.rootIds.length < rootsMax) command.rootIds.push(root.id)

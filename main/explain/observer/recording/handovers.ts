@@ -21,7 +21,11 @@ export function handOver(history: History, waiter: Waiter, to: Command, supply?:
   const isSettled = store.standingOf(object)?.isSettled ?? (wait.type === 'decision' && !wait.decision.isFault)
   const standing = isSettled ? undefined : notRetried
   causes.expect(object, to, standing ?? { isSettled: true })
-  const facts: Handover = { wait, supply, from: story && { id: story.id, title: story.title } }
+  const facts: Handover = {
+    wait,
+    supply,
+    from: story && { id: story.id, title: story.title, invocation: story.invocation },
+  }
   const record = { kind: 'handover', key: object, process: '@', objects: [object], facts, bytes: 200 } as const
   history.add(record, 0, { command: to, ...(standing && { standing }), ...placed })
 }

@@ -179,8 +179,8 @@ function triggerOf(request: ObservedRequest): ObservedWrite | undefined {
   const change = mainChange(request)
   if (!change) return undefined
   const write = writeFacts(change, request.record.attributes?.subresource ?? '')
-  const { spanId, client } = requestSummary(request)
-  return { spanId, client, kind: write.kind, name: write.name, ...changeOf(write.effect) }
+  const { spanId, client, isUsers } = requestSummary(request)
+  return { spanId, client, isUsers, kind: write.kind, name: write.name, ...changeOf(write.effect) }
 }
 
 function dropOldest(map: Map<unknown, unknown>): void {

@@ -1,3 +1,4 @@
+import { isRunOf } from '../../../../preload/contract/invocation.ts'
 import type { RequestDetail } from '../../../../preload/contract/dashboards.ts'
 import type { ObjectChange } from '../../../api/contracts/object-change.ts'
 import type { RequestProgress } from '../../../control-plane/apiserver/pipeline/request-outcome.ts'
@@ -206,15 +207,13 @@ export class RequestHistory {
 }
 
 /** Of a client outside the lab only the requests are known, so they have to say whether it failed. */
-function noteRefusal(
-  { refused, title, changed }: Command,
-  { span, record }: ObservedRequest,
-  hasFailed: boolean,
-): void {
+function noteRefusal(command: Command, { span, record }: ObservedRequest, hasFailed: boolean): void {
+  const { refused, changed } = command
   const { resource, namespace, name } = record.attributes ?? {}
   // kubectl goes on to the next object after a refused write, and fails at the end. A create's path has no name.
-  const key = isWrite(span) && title.startsWith('kubectl ') ? `${resource}/${namespace}/${name || span.id}` : ''
-  const confirmsDeletion = span.attributes.code === 404 && !isWrite(span) && (changed || title === 'kubectl wait')
+  const key = isWrite(span) && isRunOf(command, 'kubectl') ? `${resource}/${namespace}/${name || span.id}` : ''
+  const confirmsDeletion =
+    span.attributes.code === 404 && !isWrite(span) && (changed || isRunOf(command, 'kubectl', 'wait'))
   refused.delete('')
   if (hasFailed && !confirmsDeletion) refused.add(key)
   else refused.delete(key)

@@ -1,3 +1,4 @@
+import { isRunOf, type Invocation } from '../../../../preload/contract/invocation.ts'
 import type { CallSource } from '../../../kernel/network/call-watcher.ts'
 import type { NetworkStack } from '../../../kernel/network/stack.ts'
 import type { Kernel } from '../../../kernel/kernel.ts'
@@ -5,11 +6,9 @@ import type { Command } from '../history/command.ts'
 import type { Stories } from '../history/stories.ts'
 import type { CallTrace } from '../../../kernel/network/call-trace.ts'
 
-const networkTool = /(?:^|\/)(curl|wget|nc|nslookup|dig|host)( |$)/
+const networkTool = /(?:^|\/)(curl|wget|nc|nslookup|dig|host)$/
 /** The runtime starts no span for these, so their first call begins their story. */
 const databaseClient = /^(psql|pg_isready|mysql|mariadb|mysqladmin|redis-cli|valkey-cli|mongosh|mongo|telnet)$/
-/** These run a program that the user names. */
-export const sessionCommand = /^kubectl (exec|attach|run|debug)\b/
 /** How long a command counts as running, where its end is not known. */
 const activeMs = 60_000
 /** An application's outcome that comes and goes is recorded again only after this long. */
@@ -18,6 +17,10 @@ const flapMs = 60_000
 const perCommandMax = 60
 /** An application's calls to further addresses and names are not recorded. */
 const perClientMax = 50
+
+/** Tells whether a command runs, in a pod, a program that the user names. */
+export const opensSession = (invocation: Invocation | undefined): boolean =>
+  isRunOf({ invocation }, 'kubectl', 'exec', 'attach', 'run', 'debug')
 
 interface Outcomes {
   last: string
@@ -50,8 +53,8 @@ export class TrafficOwners {
     const ownId = origin?.command?.id
     const command = ownId === undefined ? this.#commands.ofSpan(this.#kernel.trace.current) : this.#commands.get(ownId)
     if (!command) return undefined
-    if (networkTool.test(command.title)) return command.running ? command : undefined
-    if (ownId !== undefined || !sessionCommand.test(command.title)) return undefined
+    if (networkTool.test(command.invocation?.program ?? '')) return command.running ? command : undefined
+    if (ownId !== undefined || !opensSession(command.invocation)) return undefined
     // What an exec session leaves running is the pod's.
     if (origin?.fromExecSession && origin.actor !== 'user') return undefined
     if (command.running) return command
@@ -76,7 +79,7 @@ export class TrafficOwners {
     const line =
       origin?.actor === 'user' && (origin.terminal?.commandLine ?? (!stack.parent && !origin.facts?.pod && origin))
     if (!line || !databaseClient.test(program)) return undefined
-    const command = this.#ofLine.get(line) ?? this.#commands.addOutside(program, startedAt)
+    const command = this.#ofLine.get(line) ?? this.#commands.addOutside({ program, subcommands: [] }, startedAt)
     this.#ofLine.set(line, command)
     return command
   }

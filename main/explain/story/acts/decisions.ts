@@ -125,9 +125,9 @@ function awaitedText({ wait, supply }: Handover, actor: string): string {
   return supply ? ` for ${objectsText([supply])}` : ''
 }
 
-/** Says since when an object had waited. A fault's title begins with a capital, and does not fit into a sentence. */
+/** Says since when an object had waited. A fault's title does not fit into a sentence. */
 function sinceText(from: Handover['from']): string {
-  return from && /^[a-z]/.test(from.title) ? ` ever since you ran ${code(from.title)}` : ''
+  return from?.invocation ? ` ever since you ran ${code(from.title)}` : ''
 }
 
 function nextText({ wait, supply }: Handover, actor: string, object: ObjectKey): string {

@@ -1,3 +1,4 @@
+import type { CommandName } from '../../../../preload/contract/invocation.ts'
 import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
 import { kindOfKey, nameOfKey } from '../../../api/machinery/component-record.ts'
 import { proseList } from '../../../api/machinery/prose-list.ts'
@@ -128,8 +129,8 @@ export const messageSentence = (message: string, lengthMax = Infinity): string =
   `${quotation(messageText(message, lengthMax).trim())}.`
 
 /** A fault's title is quoted, since it is no name. */
-export const commandName = ({ title }: { readonly title: string }): string =>
-  /^[a-z]/.test(title) ? code(title) : `“${literal(title)}”`
+export const commandName = ({ title, invocation }: CommandName): string =>
+  invocation ? code(title) : `“${literal(title)}”`
 
 export const titleOf = ({ noun, title }: Words): string => (noun ? `${noun} ${title}` : title)
 

@@ -1,3 +1,4 @@
+import type { Invocation } from '../../../../preload/contract/invocation.ts'
 import type { EquivalentManifest } from '../../../../preload/contract/anatomy.ts'
 import type { TextMask } from '../../../api/machinery/masking/text-mask.ts'
 import { maskedData } from '../../objects/secret-mask.ts'
@@ -10,18 +11,23 @@ import { withoutDefaults } from './without-defaults.ts'
 
 const objectsMax = 30
 
-/** The commands that describe an object in their arguments. Plain `kubectl create` reads a manifest already. */
-const imperative =
-  /^kubectl (run|create .+|expose|autoscale|scale|set .+|label|annotate|taint|(un)?cordon|patch|edit|rollout .+)$/
+const imperative = new Set(
+  'run expose autoscale scale set label annotate taint cordon uncordon patch edit rollout'.split(' '),
+)
+
+/** Tells whether a command describes an object in its arguments. Plain `kubectl create` reads a manifest already. */
+export function isImperative(invocation: Invocation | undefined): boolean {
+  if (invocation?.program !== 'kubectl') return false
+  const [verb = '', kind] = invocation.subcommands
+  return verb === 'create' ? kind !== undefined : imperative.has(verb)
+}
 
 /** The objects as the command left them, with only what a user would write. `typedValues` are its flags' values. */
 export function manifestOf(
-  command: string,
   sent: readonly UserRequest[],
   typedValues: readonly string[],
   masked: TextMask,
 ): EquivalentManifest | undefined {
-  if (!imperative.test(command)) return undefined
   const changes = new Map<string, (ObjectChange | undefined)[]>()
   // A request's earlier writes only prepare its last, such as the allocation of a Service's address.
   for (const { etcdKey, effect, change } of sent.flatMap(({ request }) => request.writes.slice(-1)))

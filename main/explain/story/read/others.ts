@@ -19,7 +19,7 @@ export function readEntries(records: readonly StoredRecord<'etcd-write'>[]): Obs
     .filter(({ key }) => key.startsWith(directPrefix))
     .map((record) => {
       const entry = factsOf(record)
-      const from = `${entry.client.split(' ')[0]}@outside`
+      const from = `${record.command?.invocation?.program ?? 'etcdctl'}@outside`
       return observed(record, {
         actor: 'etcd',
         act: { type: 'proposed', entry },

@@ -1,3 +1,4 @@
+import { isRunOf } from '../../../../preload/contract/invocation.ts'
 import type { Span } from '../../../kernel/trace.ts'
 import { discoveryPath, type Command } from '../../observer/history/command.ts'
 import type { StoredRecord } from '../../observer/history/record-store.ts'
@@ -51,5 +52,5 @@ export function rejectedRequests(all: readonly UserRequest[]): UserRequest[] {
 /** Whether answered discovery may be all that the command wanted, and not only the start of something that failed. */
 export function mayEndAtDiscovery(command: Command | undefined): boolean {
   if (command?.start) return !command.failed
-  return !/^(kubectl|helm)\b/.test(command?.title ?? '')
+  return !isRunOf(command, 'kubectl') && !isRunOf(command, 'helm')
 }

@@ -25,7 +25,7 @@ export function withCommand(
 ): readonly Chapter[] {
   const sent = userRequests(records)
   const [first] = sent
-  const program = command.start ? command.title.split(' ')[0] : first && processOf(first.root.where)
+  const program = command.start ? command.invocation?.program : first && processOf(first.root.where)
   if (!program || command.startedAt > at) return chapters
   const hasEnded = command.start ? command.exitCode !== undefined && command.endedAt <= at : command.lastRequestAt <= at
   const failed = hasEnded && command.failed

@@ -1,4 +1,5 @@
 /** Chooses what a settled story achieved. That becomes its heading, and decides which reasons follow. */
+import { isRunOf } from '../../../../../preload/contract/invocation.ts'
 import { machineOf, processOf } from '../../../../../preload/contract/process-id.ts'
 import type { ObjectKey } from '../../../../../preload/contract/topics/records.ts'
 import { kindOfKey } from '../../../../api/machinery/component-record.ts'
@@ -124,7 +125,7 @@ function podsChanged(outcome: StoryOutcome): Achievement | undefined {
     (podChanges.get(object)?.created.size ?? 0) + (podChanges.get(object)?.stopped.size ?? 0)
   const changed = results.filter((entry) => isWorkload(entry) && !isUnrelated(entry.object) && sizeOf(entry) > 0)
   const [largest] = changed.toSorted((a, b) => sizeOf(b) - sizeOf(a))
-  if (!largest || command?.title === 'kubectl drain') return undefined
+  if (!largest || isRunOf(command, 'kubectl', 'drain')) return undefined
   if (edits.length === 0 && staticPodsHeading(outcome)) return undefined
   const edit = editHeading(outcome)
   if (edit && changed.some(({ object }) => isEdited(outcome, object))) {

@@ -26,7 +26,9 @@ const running = (...workloads) => ({
 
 testRules(editHeadingRules, {
   reverted: input([edit(settings, 'deleted')], { reversal: written(settings, { type: 'created' }) }),
-  drained: input([edit(worker, 'cordoned')], { command: { title: 'kubectl drain' } }),
+  drained: input([edit(worker, 'cordoned')], {
+    command: { invocation: { program: 'kubectl', subcommands: ['drain'] } },
+  }),
   deleted: input([edit(settings, 'deleted')]),
   paused: input([update({ spec: {} }, { spec: { paused: true } })], running(web)),
   oneWorkload: input([edit(web, 'created')], running(web)),

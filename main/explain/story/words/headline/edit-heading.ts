@@ -1,4 +1,5 @@
 /** The heading for what became of the objects that the user wrote. */
+import { isRunOf } from '../../../../../preload/contract/invocation.ts'
 import { capitalized } from '../../../../../preload/contract/letter-case.ts'
 import type { ObjectKey } from '../../../../../preload/contract/topics/records.ts'
 import { code, unmarked } from '../../../../text/marked-text.ts'
@@ -81,7 +82,7 @@ function reverted({ outcome: { reversal, events }, last }: Edits): string | unde
 }
 
 function drained({ outcome: { command, edits, events } }: Edits): string | undefined {
-  if (!command?.title.endsWith(' drain')) return undefined
+  if (!isRunOf(command, 'kubectl', 'drain')) return undefined
   const eviction = events.find(({ record, write }) => write && isEviction(record))?.write
   const node = eviction?.node ?? edits.find(({ effect }) => effect.type === 'cordoned')?.name
   return node && `Node ${code(node)} was drained`

@@ -23,7 +23,12 @@ const cordon = written(worker, { type: 'cordoned' })
 const handover = { wait: { type: 'absence' } }
 
 testRules(settledReasonRules, {
-  earlierCommands: input({ others: { heldEdits: [{ title: 'kubectl set image' }] }, services: [service] }),
+  earlierCommands: input({
+    others: {
+      heldEdits: [{ title: 'kubectl set image', invocation: { program: 'kubectl', subcommands: ['set', 'image'] } }],
+    },
+    services: [service],
+  }),
   reversal: input({ reversal: written(settings, { type: 'created' }) }),
   fault: input({ command: { report: 'kubeadm upgraded the control plane.' } }),
   bypassedBudget: input({

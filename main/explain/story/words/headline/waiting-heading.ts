@@ -1,4 +1,5 @@
 /** The heading of a story that waits for an object to settle. */
+import { isRunOf } from '../../../../../preload/contract/invocation.ts'
 import type { ObjectKey } from '../../../../../preload/contract/topics/records.ts'
 import { kindOfKey } from '../../../../api/machinery/component-record.ts'
 import { counted } from '../../../../text/number.ts'
@@ -111,7 +112,7 @@ function achievedText({ entry, outcome }: Waiting): string | undefined {
   const { command, edits, targets, familyOf } = outcome
   const workload = familyOf(entry.object)
   const edited = targets.filter((target) => edits.some((edit) => edit.object === target.object))
-  const isDrained = command?.title === 'kubectl drain' && command.exitCode === 0
+  const isDrained = isRunOf(command, 'kubectl', 'drain') && command?.exitCode === 0
   const isEditDone = edited.every(({ object, standing }) => standing.isSettled && familyOf(object) !== workload)
   return (isDrained || isEditDone) && readinessText(workload, outcome) ? editHeading(outcome) : undefined
 }
