@@ -1,9 +1,10 @@
 import type { CommandSummary, ShownStory } from '../../preload/contract/history.ts'
 import { shownCommand, shownCommands, shownStory } from '../explain/story/history-feed.ts'
 import type { ListedStory } from '../explain/story/share/bridge.ts'
-import { latestStory } from '../explain/story/share/latest-story.ts'
+import { latestLine } from '../explain/story/share/latest-line.ts'
 import { markdownOf } from '../explain/story/share/markdown.ts'
 import { sharedStory, sharedSubject } from '../explain/story/share/shared-story.ts'
+import { lineOf, needsOutcome, partOf, storyOfLine } from '../explain/story/share/typed-line.ts'
 import type { Cluster } from './cluster.ts'
 import { storySnapshots } from './lab-snapshot.ts'
 
@@ -27,13 +28,16 @@ export const readStory = (cluster: Cluster, id: string): ShownStory =>
   )
 
 /** The story that the window offers. */
-export function offeredStory({ observer }: Cluster): CommandSummary | undefined {
-  const all = observer.history.commands.list()
-  const latest = latestStory(
+export function offeredStory(cluster: Cluster): CommandSummary | undefined {
+  const all = cluster.observer.history.commands.list()
+  const latest = latestLine(
     all.filter(({ notable }) => notable),
     all.filter(({ origin }) => origin === 'command'),
   )
-  return shownCommand(observer, latest?.id)
+  const parts = (latest ? lineOf(latest, all) : []).map((command, _, line) =>
+    partOf(command, line.length > 1 && needsOutcome(command) ? readStory(cluster, command.id).outcome : undefined),
+  )
+  return shownCommand(cluster.observer, storyOfLine(parts)?.id)
 }
 
 /** Without an id, the offered story. Null if there is no such story. */

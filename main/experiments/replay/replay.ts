@@ -53,8 +53,10 @@ export function replayRun(cluster: Cluster, inputs: Iterable<RecordedInput, void
     else if (label === placeholderLabel) cluster.images.apply(data as PlaceholderChoice)
     else if (label === consoleLabel) consoles.apply(data as ConsoleInput)
     else if (label === saveFilesLabel) cluster.saveFiles()
-    else if (label === disconnectLabel) for (const each of clients) each.disconnect()
-    else if (Object.hasOwn(others, label)) others[label]!(data)
+    else if (label === disconnectLabel) {
+      cluster.observer.log.stories.dropUnfinished()
+      for (const each of clients) each.disconnect()
+    } else if (Object.hasOwn(others, label)) others[label]!(data)
     else if (label !== momentLabel) throw new Error(`input ${label} cannot be replayed: it has no handler`)
   })
   cluster.replay(inputs)

@@ -45,9 +45,10 @@ export function maskFor({ history, secrets }: MaskedHistory, subject: Subject | 
 }
 
 /** The window only compares `line` with the terminal's rows. */
-const maskedCommand = ({ argv, title, ...others }: CommandSummary, masked: TextMask): CommandSummary => ({
+const maskedCommand = ({ argv, title, invocation, ...others }: CommandSummary, masked: TextMask): CommandSummary => ({
   ...others,
   title: masked(title),
+  invocation: invocation && maskedData(invocation, masked),
   ...(argv && { argv: maskedArguments(argv).map(masked) }),
 })
 

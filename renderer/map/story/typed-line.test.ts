@@ -1,6 +1,7 @@
 import { flushPromises } from '@vue/test-utils'
 import { expect, test, vi } from 'vitest'
 import { bridge } from '../../shared/bridge/bridge.ts'
+import { useCommands } from '../../shared/stores/commands.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
 import StoryCaption from '../../shell/story/StoryCaption.vue'
@@ -102,4 +103,21 @@ test('the last command’s story opens at the failure, and leads to each other c
   await buttons[1].trigger('click')
   await flushPromises()
   expect([useNavigation().following.follow, panel.get('h2').text()]).toEqual(['b', 'Story b is done'])
+})
+
+test.each([
+  ['a change, and a wait for it', { a: {}, wait: { notable: false } }, 'a'],
+  ['a change that waits, and one that is done', { a: { state: 'waiting' }, b: {} }, 'a'],
+  ['a call that got an error, and a change', { a: { notable: false, hasCalls: true, state: 'failed' }, b: {} }, 'a'],
+  ['two changes, and a look', { a: {}, b: {}, look: { notable: false } }, 'b'],
+])('the key, the caption’s button and the terminal open the same story for %s', async (_, line, id) => {
+  await run(line)
+  const player = usePlayer()
+  const fromTerminal = useCommands().all.map((command) => () => player.openLine(command))
+  for (const open of [player.toggle, player.openLatest, ...fromTerminal]) {
+    await open()
+    await eventually(() => expect(useNavigation().following.follow).toBe(id))
+    player.close()
+    await eventually(() => expect(useNavigation().following.follow).toBeUndefined())
+  }
 })

@@ -29,11 +29,14 @@ export const useCommands = defineStore('commands', () => {
     /** The last of those that the user began. */
     lastAct: computed(() => everything.value.find((each) => isStory(each) && each.origin !== 'cluster')),
     latestWrite,
-    /** A learner looks at the result of a change before asking about it, so in a lesson a look does not count. */
+    /**
+     * The user's last command or fault at the viewed time. A learner looks at the result of a change before asking about
+     * it, so in a lesson a look does not count.
+     */
     latest: computed(() => {
-      const newest = everything.value.find(({ origin }) => origin !== 'cluster')
+      const newest = everything.value.find((each) => each.origin !== 'cluster' && hasBegun(each))
       const isLook = lesson.state && !newest?.failed && isRunOf(newest, 'kubectl', 'get', 'describe')
-      return (isLook && latestWrite.value) || newest
+      return (isLook && all.value.find((each) => each.wrote && hasBegun(each))) || newest
     }),
     /** Call it before an action. Its result lists the writes since then, which may reach the window after the action's answer. */
     writesFromNow(): () => { actionId: string }[] {

@@ -1,12 +1,14 @@
 import { defineStore } from 'pinia'
 import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue'
-import { failureIn, lineOf, openPartOf } from '../../../main/explain/story/share/typed-line.ts'
+import { lineOf, storyOfLine } from '../../../main/explain/story/share/typed-line.ts'
 import { viewOfComponent } from '../../../preload/contract/components.ts'
+import type { CommandSummary } from '../../../preload/contract/history.ts'
 import { commandStepKey, outcomeKey, type Chapter, type StoryStep } from '../../../preload/contract/story.ts'
 import { chapterAt, viewChapterAt } from '../bridge/past.ts'
 import { useCommands } from './commands.ts'
 import { useLab } from './lab.ts'
 import { useLesson } from './lessons.ts'
+import { readLineParts } from './line.ts'
 import { placeOf, useNavigation } from './navigation.ts'
 import { isPresenting } from './presenting.ts'
 import { placeOfPicture, storyPictureAt, type StoryPicture } from './story-pictures.ts'
@@ -153,6 +155,13 @@ export const usePlayer = defineStore('player', () => {
     playing.value = key === undefined && playsByItself.value
   }
 
+  /** Opens the story that stands for the line in which `command` was typed. */
+  async function openLine(command: CommandSummary): Promise<void> {
+    const isAlone = lineOf(command, commands.begun).length === 1
+    const story = isAlone ? undefined : storyOfLine(await readLineParts(command))
+    open((story ?? command).id)
+  }
+
   function byHand<A extends unknown[]>(act: (...parameters: A) => unknown): (...parameters: A) => void {
     return (...parameters) => {
       playing.value = false
@@ -220,6 +229,7 @@ export const usePlayer = defineStore('player', () => {
       }
     },
     open,
+    openLine,
     /** Opens a story that the user did not ask for. It takes neither the focus nor the editor's place. */
     openUnasked(...parameters: Parameters<typeof open>): void {
       if (navigation.showsEditor) return
@@ -236,9 +246,7 @@ export const usePlayer = defineStore('player', () => {
     },
     openLatest(): void {
       const { latest } = commands
-      const isOffered = subject.lineParts.some(({ command }) => command.id === latest?.id)
-      const unfinished = isOffered ? openPartOf(subject.lineParts) : undefined
-      if (latest) open((unfinished ?? failureIn(lineOf(latest, commands.all)) ?? latest).id)
+      if (latest) void openLine(latest)
       else if (lab.state?.restarted)
         toasts.note(
           'Earlier stories are gone',

@@ -5,8 +5,8 @@ import { componentDeclarations, viewOfComponent, type ComponentName } from '../.
 import type { CommandSummary, Subject } from '../../../preload/contract/history.ts'
 import type { ObjectKey } from '../../../preload/contract/topics/records.ts'
 import { useCommands } from './commands.ts'
-import { latestStory } from '../../../main/explain/story/share/latest-story.ts'
-import { lineOf, openPartOf } from '../../../main/explain/story/share/typed-line.ts'
+import { latestLine } from '../../../main/explain/story/share/latest-line.ts'
+import { lineOf, storyOfLine } from '../../../main/explain/story/share/typed-line.ts'
 import { useLesson } from './lessons.ts'
 import { useLineParts } from './line.ts'
 import { placeOf, useNavigation } from './navigation.ts'
@@ -57,16 +57,15 @@ export const useSubject = defineStore('subject', () => {
   const isOfPage = ({ id }: CommandSummary): boolean => !ofEarlierPages.value.has(id)
   function latestOf(counts: (command: CommandSummary) => boolean): CommandSummary | undefined {
     if (followsCommands.value) return commands.begun.find((each) => isOfPage(each) && counts(each))
-    return latestStory(commands.stories.filter(counts), commands.begun.filter(counts))
+    return latestLine(commands.stories.filter(counts), commands.begun.filter(counts))
   }
   const newest = computed(() => latestOf((each) => !lesson.presentation.tellsOnMap || isOfPage(each)))
   const lineParts = useLineParts(
     () => (chosen.value === undefined ? newest.value : commands.byId(chosen.value)),
-    () => navigation.place.view === 'map',
+    () => hasView.value,
   )
-  const offeredId = computed(() =>
-    isOffered('observe.story') ? (chosen.value ?? (openPartOf(lineParts.value) ?? newest.value)?.id) : undefined,
-  )
+  const latest = computed(() => (followsCommands.value ? newest.value : (storyOfLine(lineParts.value) ?? newest.value)))
+  const offeredId = computed(() => (isOffered('observe.story') ? (chosen.value ?? latest.value?.id) : undefined))
   const offered = useStory(
     offeredId,
     () => hasView.value,

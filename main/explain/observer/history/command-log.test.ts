@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { nodeHost } from '../../../kernel/host.node.ts'
 import { Kernel } from '../../../kernel/kernel.ts'
+import type { UserCommand } from '../../../node/runtime/processes/user-commands.ts'
 import { CommandLog } from './command-log.ts'
 import { Command } from './command.ts'
 
@@ -85,4 +86,20 @@ test.each([
 ])('exit code %d is a failure: %s', (exitCode, failed) => {
   const command = new Command(newKernel(), { id: 1, start: 0, where: 'kubectl@a' }, 'kubectl get')
   expect(Object.assign(command, { start: { argv: ['kubectl'] }, exitCode }).failed).toBe(failed)
+})
+
+test('a branch leaves out the running commands that have only read', () => {
+  const { kernel, log, send } = newLog()
+  const start = (subcommand: string, request: string) => {
+    const run = { machine: 'a', argv: ['kubectl', subcommand], cwd: '/', time: 0 }
+    const tool: UserCommand = { span: kernel.trace.start('kubectl@a', 'kubectl', {}, 0) }
+    kernel.trace.emit(0, { name: 'run-start', run, process: { ended: false }, tool } as never)
+    send('kubectl', request, { session: subcommand, commandId: tool.id })
+    return tool
+  }
+  start('get', `GET ${services}`).onExit!(0)
+  start('delete', `DELETE ${services}/web`)
+  start('scale', `GET ${deployments}/web`)
+  log.stories.dropUnfinished()
+  expect(log.stories.list().map(({ title }) => title)).toEqual(['kubectl delete', 'kubectl get'])
 })

@@ -163,6 +163,13 @@ export class Stories {
     this.#begins(root, command)
   }
 
+  /** Call when a branch begins, which ends the running commands. It leaves out those that have done nothing yet. */
+  dropUnfinished(): void {
+    for (const { id, running, notable, wrote, calls } of this.#commands.values())
+      if (running && !notable && !wrote && !calls) this.#commands.delete(id)
+    this.changed()
+  }
+
   changed(): void {
     for (const listener of this.listeners) listener()
   }

@@ -31,10 +31,18 @@ export function partOf(command: CommandSummary, outcome: Outcome | undefined): L
 
 export const hasFailed = ({ state }: LinePart): boolean => state === 'failed' || state === 'failing'
 
-/** Finds the command that keeps a line from being done: the first that failed, or else the first change that waits. */
-export function openPartOf(parts: readonly LinePart[]): CommandSummary | undefined {
-  const open =
-    parts.find((part) => hasFailed(part) && !part.command.isTested) ??
-    parts.find(({ state, command }) => state === 'waiting' && needsOutcome(command))
-  return failureIn(parts.map(({ command }) => command)) ?? open?.command
+/**
+ * Chooses the command whose story stands for a line, however the line is opened. That is the first that failed, or else
+ * the first change that waits, or else the last that did something. A failure that the line expects is passed over.
+ */
+export function storyOfLine(parts: readonly LinePart[]): CommandSummary | undefined {
+  const meant = parts.filter(({ command }) => !command.isTested)
+  const chosen =
+    meant.find(({ command }) => command.failed) ??
+    meant.find(hasFailed) ??
+    meant.find(({ state, command }) => state === 'waiting' && needsOutcome(command)) ??
+    meant.findLast(({ command }) => needsOutcome(command)) ??
+    meant.findLast(({ command }) => command.wrote) ??
+    meant.at(-1)
+  return (chosen ?? parts.at(-1))?.command
 }

@@ -15,7 +15,7 @@ import { cellSizeOf } from '../cells/cells.ts'
 import type { SpanIndex } from '../links/span-index.ts'
 import type { MarkedWriter } from '../marked-writer.ts'
 import { dotRow, type Block, type Blocks } from './blocks.ts'
-import { storyOf, useCommandLinks } from './command-links.ts'
+import { commandIn, useCommandLinks } from './command-links.ts'
 import CommandDot from './CommandDot.vue'
 import { moreLines, moreLinesOf } from './more-lines.ts'
 import { cutNote, hasOutput, outputText } from './output.ts'
@@ -120,14 +120,14 @@ async function copyOutput(block: Block): Promise<void> {
 }
 
 function actionsOf({ block, hasOutput }: Dot): MenuAction[] {
-  const story = storyOf(block)
+  const command = commandIn(block)
   const action = (title: string, run: () => unknown, disabled = false): MenuAction => ({
     title,
     disabled,
     run: () => (terminal.focus(), run()),
   })
   return [
-    ...(story ? [action('Open its story', () => player.open(story.id))] : []),
+    ...(command ? [action('Open its story', () => player.openLine(command))] : []),
     { ...action('Open the output', () => (opened.value = block), !hasOutput), note: commandKeyText('terminal.output') },
     action('Copy output', () => copyOutput(block), !hasOutput),
     action('Copy command', () => toasts.copy(block.text), block.text === ''),

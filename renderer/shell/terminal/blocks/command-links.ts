@@ -7,11 +7,9 @@ import { cellsOf, lineAt, type BufferLine } from '../cells/buffer-lines.ts'
 import { typedAt, type Block, type Blocks } from './blocks.ts'
 import { hostCommandOf } from './host-commands.ts'
 
-/** Chooses among the programs of one line: the last that changed something or failed, or else the last. */
-export function storyOf({ storyIds }: Block): CommandSummary | undefined {
-  const own = useCommands().all.filter(({ id }) => storyIds.includes(id))
-  return own.find(({ notable }) => notable) ?? own[0]
-}
+/** Finds the last command of a block's line that has a story. */
+export const commandIn = ({ storyIds }: Block): CommandSummary | undefined =>
+  useCommands().all.find(({ id }) => storyIds.includes(id))
 
 /** Makes the commands in the scrollback links to their stories. */
 export function useCommandLinks(terminal: Terminal, blocks: Blocks, isHost: boolean): void {
@@ -23,7 +21,7 @@ export function useCommandLinks(terminal: Terminal, blocks: Blocks, isHost: bool
     if (terminal.buffer.active.type === 'alternate') return undefined
     if (isHost) return hostCommandOf(buffer, line, commands.all)
     const block = blocks.all.value.findLast((each) => each.line?.line === line.firstRow)
-    const story = block && storyOf(block)
+    const story = block && commandIn(block)
     return story && { story, at: Math.max(0, typedAt(line.text, block.text)) }
   }
 
@@ -40,7 +38,7 @@ export function useCommandLinks(terminal: Terminal, blocks: Blocks, isHost: bool
       activate(event) {
         // xterm.js keeps a row's links until the pointer visits another row, even if the row has changed.
         const current = isLinkClick(event) && !terminal.hasSelection() && commandOf(lineAt(buffer, row))
-        if (current) player.open(current.story.id)
+        if (current) void player.openLine(current.story)
       },
     }
   }

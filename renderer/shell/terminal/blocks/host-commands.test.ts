@@ -10,10 +10,11 @@ test('matches equal lines to their runs, from the newest', () => {
   expect(lines.map((_, at) => commandAt(lines.slice(at), commands)?.id)).toEqual(['a', undefined, 'b', 'c', undefined])
 })
 
-test('takes the command of a line that changed something, and a title from the user’s own shell', () => {
+test('counts a line of several commands as one run, and takes a title from the user’s own shell', () => {
   const line = 'k run a; k get po'
   const commands = [ran('read', line, { lineId: 1 }), ran('write', line, { lineId: 1, notable: true })]
-  expect(commandAt([prompt + line], commands)?.id).toBe('write')
+  expect(commandAt([prompt + line], commands)?.lineId).toBe(1)
+  expect(commandAt([prompt + line, prompt + line], commands)).toBeUndefined()
   expect(commandAt(['~ % kubectl apply -f a.yaml'], [{ id: 'own', machine: '', title: 'kubectl apply' }])?.id).toBe(
     'own',
   )

@@ -24,8 +24,7 @@ export function commandAt(lines: readonly string[], commands: readonly CommandSu
     if (startOf(text, command) < 0) continue
     // One line can run several commands.
     const run = command.lineId ?? command.id
-    const known = runs.get(run)
-    if (!known || (command.notable && !known.notable)) runs.set(run, command)
+    if (!runs.has(run)) runs.set(run, command)
   }
   const [newest] = runs.values()
   return newest && [...runs.values()][later.filter((each) => startOf(each, newest) >= 0).length]

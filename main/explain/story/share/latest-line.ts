@@ -2,11 +2,11 @@ import type { CommandSummary } from '../../../../preload/contract/history.ts'
 import { failureIn, lineOf } from './typed-line.ts'
 
 /**
- * The story to show by default: the newest, or without one the newest command. A failure stands for its whole line. A
- * later read does not replace a change, but it does replace a failure of the same components, which would otherwise seem
- * to last. Both lists are newest first.
+ * Finds a command of the line to tell by default: that of the newest story, or without one the newest. A later read does
+ * not replace a change, but it does replace a failure of the same components, which would otherwise seem to last. Both
+ * lists are newest first.
  */
-export function latestStory(
+export function latestLine(
   stories: readonly CommandSummary[],
   commands: readonly CommandSummary[],
 ): CommandSummary | undefined {
@@ -15,6 +15,5 @@ export function latestStory(
   if (story.origin !== 'command' || !story.failed || story.changed) return story
   const isRetry = ({ components }: CommandSummary): boolean =>
     story.components.length === 0 || components.some((name) => story.components.includes(name))
-  const retry = commands.find(isRetry) ?? story
-  return failureIn(lineOf(retry, commands)) ?? retry
+  return commands.find(isRetry) ?? story
 }
