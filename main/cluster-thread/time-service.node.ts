@@ -69,9 +69,9 @@ export function timeCalls(cluster: Cluster): Pick<LabServices['calls'], keyof Ti
       if (direction === 'next') return changes.find(({ time }) => time > start) ?? null
       return changes.findLast(({ time }) => time < start && time >= from) ?? null
     },
-    'time.listAt': ({ at, path, table }) => {
-      const time = Math.min(instant(at), cluster.kernel.now())
-      return JSON.stringify(pastList(timeline.objects, String(path), time, table))
+    'time.listAt': (query) => {
+      const at = Math.min(instant(query.at), cluster.kernel.now())
+      return JSON.stringify(pastList(timeline.objects, { ...query, at, path: String(query.path) }))
     },
     'time.range': () => ({ from: timeline.from, now: cluster.kernel.now() }),
     'time.life': (query) =>

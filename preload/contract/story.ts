@@ -41,6 +41,13 @@ export interface Leads {
   readonly route?: string | undefined
 }
 
+/** A change of an object in etcd. */
+export interface StoryWrite {
+  readonly key: string
+  readonly revision: number
+  readonly time: number
+}
+
 export interface StoryStep {
   /** Stable while the story grows. */
   readonly key: string
@@ -75,6 +82,8 @@ export interface StoryStep {
   readonly hops: readonly Hop[]
   /** Label and value pairs that describe one of the step's actions. */
   readonly facts: readonly (readonly [string, string])[]
+  /** All that it stored, if the query asked for deltas. They decide what the map draws (`story-moment.ts`). */
+  readonly writes?: readonly StoryWrite[]
   /** The first 30 objects. */
   readonly deltas: readonly ObjectDelta[]
   /** The history no longer has the versions of some of them. */

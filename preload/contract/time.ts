@@ -1,4 +1,5 @@
 import type { CauseCode } from './cause-codes.ts'
+import type { BoundsByKey } from './story-moment.ts'
 import type { MachineryView } from './observe.ts'
 import type { Life, LifeQuery } from './life.ts'
 import type { Amounts, UsageChart, UsageQuery } from './topics/usage.ts'
@@ -65,6 +66,19 @@ export interface KindInventory {
   readonly changed: readonly string[]
 }
 
+export interface PastListQuery {
+  readonly at: number
+  readonly path: string
+  readonly table: boolean
+  /** Moves these objects off the instant, for a story's chapter. */
+  readonly bounds?: BoundsByKey | undefined
+  /** The `versionId` of each item that the caller has from this path. The list then has that id in the item's place. */
+  readonly held?: readonly string[] | undefined
+}
+
+/** `key` is `namespace/name`, or `name`. */
+export const versionId = (key: string, resourceVersion: string | number): string => `${key}@${resourceVersion}`
+
 export interface TimeCalls {
   'time.pause': { readonly argument: null; readonly result: TimeState }
   'time.resume': { readonly argument: null; readonly result: TimeState }
@@ -90,7 +104,7 @@ export interface TimeCalls {
   }
   /** The JSON of a list or Table as of `at`, which is clamped to the timeline. `path` may carry selectors. */
   'time.listAt': {
-    readonly argument: { readonly at: number; readonly path: string; readonly table: boolean }
+    readonly argument: PastListQuery
     readonly result: string
   }
   'time.range': { readonly argument: null; readonly result: TimeRange }

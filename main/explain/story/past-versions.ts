@@ -3,6 +3,7 @@ import { apiVersionOf, type Kind } from '../../api/kinds/kind.ts'
 import { cacheKey } from '../../control-plane/apiserver/storage/keys.ts'
 import type { ApiObject, ObjectReference } from '../objects/object.ts'
 import type { Period, VersionReader } from './storyboard/version-reader.ts'
+import { indexOfWrite } from '../observer/timeline/object-history.ts'
 import type { Timeline } from '../observer/timeline/timeline.ts'
 
 /** Parsing a version is costly, so an object that has more versions than this in a period is sampled. */
@@ -31,14 +32,6 @@ function sampleOf(versions: StoredVersions, wantedTimes: readonly number[]): Sto
     const isLastOfInterval = !next || intervalOf(next.time) !== intervalOf(time)
     return index < firstVersionsKept || isLastOfInterval || wantedTimes.includes(time)
   })
-}
-
-/** A deletion is stored without its revision, so it is found as what follows the last version before that revision. */
-function deletionAt(all: StoredVersions, revision: number): StoredVersions[number] | undefined {
-  const previous = all.findLastIndex(({ value }) => value && value.modRevision < revision)
-  if (previous < 0) return undefined
-  const next = all[previous + 1]
-  return next?.value ? undefined : next
 }
 
 export function versionReader(timeline: Timeline, objects: ServedObjects): VersionReader {
@@ -73,8 +66,7 @@ export function versionReader(timeline: Timeline, objects: ServedObjects): Versi
     },
     timeOf(reference, revision) {
       const all = stored(reference)
-      const written = all.find(({ value }) => value?.modRevision === revision)
-      return (written ?? deletionAt(all, revision))?.time
+      return all[indexOfWrite(all, revision)]?.time
     },
     keys(reference, prefix, { from, until }) {
       const table = kindOf(reference)?.storagePrefix ?? ''

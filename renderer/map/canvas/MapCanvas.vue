@@ -145,12 +145,7 @@ const layout = computed(() => {
   const stretch = zoom.value / zoomed.value
   return layOut(Math.floor(view.width * stretch), Math.floor(view.height * stretch), shape.value)
 })
-const pastPods = computed(() => (isPast.value ? { recorded: cluster.pods, drawn: props.pods } : undefined))
-const services = useMapServices(
-  candidates,
-  () => layout.value.services.length,
-  () => pastPods.value,
-)
+const services = useMapServices(candidates, () => layout.value.services.length)
 const otherServices = computed(() =>
   candidates.value.filter(({ key }) => !services.value.some((each) => each.key === key)),
 )
@@ -234,7 +229,6 @@ const lines = computed(() =>
   serviceLines(layout.value, services.value, cellsByNode.value, load.value, focusedService.value?.key),
 )
 defineExpose({
-  pastPods,
   /** The user's pods or Services do not all fit by name under the orbits. */
   isCrowded,
   /** Those that have a place, or are in the count of the rest. */

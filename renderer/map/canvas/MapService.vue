@@ -17,7 +17,13 @@ import type { MapService } from './use-map-services.ts'
 import { vDraws } from '../../shared/design/v-draws.ts'
 
 /** A Service under the nodes, with the state of its endpoints and of its traffic. */
-const props = defineProps<{ service: MapService; load: TrafficCounts | undefined; width: number }>()
+const props = defineProps<{
+  service: MapService
+  load: TrafficCounts | undefined
+  /** At a story's chapter, which has no `load`. */
+  losesRequests?: boolean
+  width: number
+}>()
 const emit = defineEmits<{ point: [isPointed: boolean] }>()
 const cluster = useCluster()
 const images = useImages()
@@ -57,7 +63,7 @@ const endpointsText = computed(() => {
 const health = computed(() => props.service.object && cluster.health(props.service.object))
 /** Without a ready endpoint, a Service refuses every connection. */
 const refuses = computed(() => endpointsText.value !== '' && !props.service.endpoints!.some(({ ready }) => ready))
-const isFailing = computed(() => Boolean(props.load?.failed) || health.value?.mark === 'failed')
+const isFailing = computed(() => Boolean(props.load?.failed) || props.losesRequests || health.value?.mark === 'failed')
 const canSend = computed(
   () =>
     isAvailable('traffic.start') &&
@@ -66,7 +72,12 @@ const canSend = computed(
     spec.value?.ports?.some(({ protocol = 'TCP' }) => protocol === 'TCP'),
 )
 const facts = computed(() =>
-  [endpointsText.value, props.service.isBehind && behindText, props.load && loadText(props.load)]
+  [
+    endpointsText.value,
+    props.service.isBehind && behindText,
+    props.losesRequests && 'requests fail',
+    props.load && loadText(props.load),
+  ]
     .filter(Boolean)
     .join(' · '),
 )

@@ -2,13 +2,14 @@
 import { computed, defineAsyncComponent } from 'vue'
 import type { StoryStep } from '../../../preload/contract/story.ts'
 import type { PathEnd } from '../../../preload/contract/observe.ts'
+import { failedHops } from './failed-hops.ts'
 import type { MapLayout } from './layout.ts'
 import { pathText } from './route.ts'
 import type { Wiring } from './wiring.ts'
 
 const ArrowLabels = defineAsyncComponent(() => import('./ArrowLabels.vue'))
 
-/** Highlights the wires and components of one step. */
+/** Highlights the wires and components of one step. Each has its own mark for a failure, so none is red here. */
 const props = defineProps<{ wiring: Wiring; layout: MapLayout; step: StoryStep }>()
 
 function endOf(where: string): PathEnd {
@@ -16,14 +17,22 @@ function endOf(where: string): PathEnd {
   if (process.includes('/')) return { process: '', pod: process, machine: machine ?? '' }
   return { process, machine: machine === 'outside' ? '' : machine || 'unknown' }
 }
-const arrows = computed(() =>
-  props.step.hops.flatMap(({ from, to, kind, label }) =>
-    props.wiring.legs(endOf(from), endOf(to)).map((route) => ({ route, kind, text: label })),
-  ),
-)
+const arrows = computed(() => {
+  const failed = failedHops(props.step)
+  return props.step.hops.flatMap((hop) =>
+    props.wiring
+      .legs(endOf(hop.from), endOf(hop.to))
+      .map((route) => ({ route, kind: hop.kind, text: hop.label, failed: failed.includes(hop) })),
+  )
+})
 const lines = computed(() => {
   const kinds = [...new Set(props.step.hops.map(({ kind }) => kind))]
-  return [...new Map(arrows.value.map(({ route, kind }) => [pathText(route), kinds.indexOf(kind)]))]
+  const all = arrows.value.map(({ route, kind, failed }) => ({
+    d: pathText(route),
+    order: kinds.indexOf(kind),
+    failed,
+  }))
+  return [...new Map(all.map((line) => [line.d, line])).values()]
 })
 const boxes = computed(() => {
   const ends = [props.step.process, ...props.step.hops.flatMap(({ from, to }) => [from, to])]
@@ -37,13 +46,24 @@ const boxes = computed(() => {
 </script>
 
 <template>
-  <svg :key="step.key" class="spotlight" :class="{ failed: step.failed }" aria-hidden="true">
-    <marker id="step-arrow" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="4" markerHeight="4" orient="auto">
+  <svg :key="step.key" class="spotlight" aria-hidden="true">
+    <marker
+      v-for="name in ['sent', 'failed']"
+      :id="`step-${name}`"
+      :key="name"
+      :class="name"
+      viewBox="0 0 8 8"
+      refX="7"
+      refY="4"
+      markerWidth="4"
+      markerHeight="4"
+      orient="auto"
+    >
       <polygon points="0,0 8,4 0,8" fill="currentColor" />
     </marker>
     <rect v-for="(box, index) in boxes" :key="index" v-bind="box" />
-    <g v-for="[d, order] in lines" :key="d">
-      <path :d="d" class="line" marker-end="url(#step-arrow)" />
+    <g v-for="{ d, order, failed } in lines" :key="d" :class="{ failed }">
+      <path :d="d" class="line" :marker-end="failed ? 'url(#step-failed)' : 'url(#step-sent)'" />
       <path :d="d" class="pulse" pathLength="1" :style="{ animationDelay: `${order * 0.9}s` }" />
     </g>
   </svg>

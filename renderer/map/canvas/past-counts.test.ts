@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { ApiObject } from '../../../main/explain/objects/object.ts'
-import { readyInPast } from './past-counts.ts'
+import { differingReadyCount } from './past-counts.ts'
 
 const web = { kind: 'Deployment', metadata: { name: 'web', namespace: 'default' }, status: { readyReplicas: 2 } }
 const pod = (owner: string, more = {}): ApiObject =>
@@ -18,9 +18,8 @@ const two = [pod('web'), pod('web'), pod('web-canary')]
 const one = [pod('web'), pod('web', { deletionTimestamp: '2026-01-01T00:00:00Z' })]
 
 test.each([
-  ['agrees with its own pods', two, two, undefined],
-  ['still counts a deleted pod', one, one, { value: 2, isBehind: true }],
-  ['counts a pod that a later chapter makes ready', two, one, { value: 1, isBehind: false }],
-])('a status that %s', (_, recorded, drawn, expected) => {
-  expect(readyInPast(web as unknown as ApiObject, { recorded, drawn })).toEqual(expected)
+  { status: 'agrees with its own pods', pods: two, count: undefined },
+  { status: 'still counts a deleted pod', pods: one, count: 1 },
+])('a status that $status', ({ pods, count }) => {
+  expect(differingReadyCount(web as unknown as ApiObject, pods)).toBe(count)
 })

@@ -11,8 +11,9 @@ import { useCluster } from '../../shared/stores/cluster.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { targetKey } from './load.ts'
-import { agreedCount, isReady, type PastPods } from './past-counts.ts'
+import { isReady } from './past-counts.ts'
 import { isOffered } from '../../shared/bridge/availability.ts'
+import { isPast } from '../../shared/bridge/past.ts'
 
 export interface Endpoint {
   readonly address: string
@@ -75,13 +76,12 @@ function selectedEndpoints(service: ApiObject, pods: readonly ApiObject[]): Endp
   })
 }
 
-const tally = (all: readonly Endpoint[]): string => `${all.filter(({ ready }) => ready).length}/${all.length}`
+const readyCount = (all: readonly Endpoint[]): number => all.filter(({ ready }) => ready).length
 
 /** As many candidates as have a place, with their endpoints. A broken Service gets its place before a healthy one. */
 export function useMapServices(
   all: ComputedRef<readonly Candidate[]>,
   places: () => number,
-  pastPods: () => PastPods | undefined,
 ): ComputedRef<readonly MapService[]> {
   const cluster = useCluster()
   const lab = useLab()
@@ -124,11 +124,10 @@ export function useMapServices(
   }
   return computed(() =>
     chosen.value.map(({ key, target, object }) => {
-      const [endpoints, past] = [object && endpointsOf(target, object), pastPods()]
-      if (!past || !object || !endpoints) return { key, target, object, endpoints }
-      const count = (pods: readonly ApiObject[]): Endpoint[] => selectedEndpoints(object, pods) ?? endpoints
-      const { value, isBehind } = agreedCount(endpoints, past, count, (a, b) => tally(a) === tally(b))
-      return { key, target, object, endpoints: value, isBehind }
+      const endpoints = object && endpointsOf(target, object)
+      if (!isPast.value || !object || !endpoints) return { key, target, object, endpoints }
+      const isBehind = readyCount(endpoints) !== readyCount(selectedEndpoints(object, cluster.pods) ?? endpoints)
+      return { key, target, object, endpoints, isBehind }
     }),
   )
 }

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Cable, Tag, TriangleAlert } from '@lucide/vue'
 import { computed, defineAsyncComponent, shallowRef, useTemplateRef, watch } from 'vue'
-import { referenceTo, type ApiObject, type ObjectReference } from '../../../main/explain/objects/object.ts'
+import { identityOf, referenceTo, type ApiObject, type ObjectReference } from '../../../main/explain/objects/object.ts'
 import { commandStepKey } from '../../../preload/contract/story.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useComponents } from '../../shared/stores/components.ts'
@@ -13,7 +13,6 @@ import { isPictureSqueezed } from '../../shared/stores/picture-room.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
 import { storyPictures } from '../../shared/stores/story-pictures.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
-import { podsAtStep } from '../story/replay-pods.ts'
 import { useFaults } from '../../shared/stores/faults.ts'
 import { closeUpOf } from '../canvas/close-up.ts'
 import MapCanvas from '../canvas/MapCanvas.vue'
@@ -75,14 +74,14 @@ const pointed = shallowRef<ApiObject>()
 /** The command's own step changes nothing, so the map stays live. */
 const step = computed(() => (!picture.value || player.step?.key === commandStepKey ? undefined : player.step))
 const stepsShown = computed(() => (player.inner ? [player.inner] : (player.chapter?.steps ?? [])))
-const pods = computed(() =>
-  step.value
-    ? podsAtStep(cluster.pods, player.walkedSteps, player.walkedSteps.indexOf(stepsShown.value.at(-1)!))
-    : cluster.pods,
+const written = computed(() =>
+  stepsShown.value.flatMap(({ deltas }) => deltas.flatMap(({ after }) => (after ?? []) as ApiObject[])),
 )
 const highlighted = computed(() => {
-  if (step.value)
-    return new Set(stepsShown.value.flatMap(({ deltas }) => deltas.map(({ after }) => after as ApiObject)))
+  if (step.value) {
+    const identities = new Set(written.value.map(identityOf))
+    return new Set(cluster.pods.filter((pod) => identities.has(identityOf(pod))))
+  }
   const owner = pointed.value
   return owner && new Set(cluster.pods.filter((pod) => selects(owner, pod)))
 })
@@ -91,7 +90,7 @@ function drawnAs(object: ApiObject): ObjectReference {
   const name = object.metadata.labels?.['kubernetes.io/service-name']
   return { ...referenceTo(object), ...(name && { group: '', kind: 'Service', name }) }
 }
-const touched = computed(() => step.value && [...highlighted.value!].filter(Boolean).map(drawnAs))
+const touched = computed(() => step.value && written.value.map(drawnAs))
 
 /** Fewer are no application, and the cluster's picture says more about them. */
 const workloadsMin = 3
@@ -125,7 +124,7 @@ watch(
     <MapCanvas
       v-else
       ref="canvas"
-      :pods="pods"
+      :pods="cluster.pods"
       :step="step"
       :highlighted="highlighted"
       :path="path"
@@ -159,7 +158,7 @@ watch(
     </MapCanvas>
     <template v-if="shown === 'cluster'" #bar>
       <AssemblyTrack v-if="components.assembly?.byHand" />
-      <WorkloadStrip :drawn="canvas?.drawnServices" :past-pods="canvas?.pastPods" @point="pointed = $event" />
+      <WorkloadStrip :drawn="canvas?.drawnServices" @point="pointed = $event" />
     </template>
     <template #side>
       <StoryPanel v-if="side === 'Story'" :root-id="Number(argument) || 0" />

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import type { Health } from '../../../main/api/kinds/kind.ts'
 import ShortName from '../../dashboards/picture/ShortName.vue'
 import { usePath } from '../../shared/api/collection.ts'
 import { referenceTo, type ApiObject } from '../../../main/explain/objects/object.ts'
@@ -8,6 +9,7 @@ import { useLab } from '../../shared/stores/lab.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useComponents } from '../../shared/stores/components.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
+import { usePlayer } from '../../shared/stores/player.ts'
 import { showRehearseMenu } from '../../shared/stores/rehearsal.ts'
 import CommandHint from '../../shared/components/CommandHint.vue'
 import ObjectLink from '../../shared/components/ObjectLink.vue'
@@ -16,13 +18,14 @@ import ScrollRow from '../../shared/design/ScrollRow.vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { isSystem, selects, summaryOf } from '../../../main/explain/objects/workloads.ts'
-import { behindText, readyInPast, type PastPods } from '../canvas/past-counts.ts'
+import { behindText, differingReadyCount, followsPods } from '../canvas/past-counts.ts'
 import { podColour } from '../canvas/pod-colour.ts'
 import { isOffered } from '../../shared/bridge/availability.ts'
+import { chapterAt, isPast } from '../../shared/bridge/past.ts'
 import { vDraws } from '../../shared/design/v-draws.ts'
 
 /** The user's workloads, and the Services that the map has no room to draw. Hovering over one highlights its pods. */
-const props = defineProps<{ drawn: ReadonlySet<ApiObject> | undefined; pastPods: PastPods | undefined }>()
+const props = defineProps<{ drawn: ReadonlySet<ApiObject> | undefined }>()
 const emit = defineEmits<{ point: [owner: ApiObject | undefined] }>()
 const cluster = useCluster()
 const commands = useAppCommands()
@@ -30,6 +33,7 @@ const lab = useLab()
 const components = useComponents()
 const lesson = useLesson()
 const navigation = useNavigation()
+const player = usePlayer()
 const shownMax = 20
 const collections = [
   '/apis/apps/v1/deployments',
@@ -54,11 +58,27 @@ const empty = computed(
   () => all.value.length + userPods.value.length === 0 && collections.every(({ state }) => state.value === 'live'),
 )
 
-const inPast = (item: ApiObject): ReturnType<typeof readyInPast> => props.pastPods && readyInPast(item, props.pastPods)
-function countOf(item: ApiObject): string {
-  const ready = inPast(item)
-  return ready ? summaryOf(item).replace(/^\d+/, String(ready.value)) : summaryOf(item)
+interface Entry extends Health {
+  readonly item: ApiObject
+  readonly count: string
+  readonly isBehind?: boolean
 }
+
+function entryOf(item: ApiObject): Entry {
+  const own = { ...cluster.health(item), item, count: summaryOf(item) }
+  const ready = isPast.value ? differingReadyCount(item, userPods.value) : undefined
+  if (ready === undefined) return own
+  const isChapter = chapterAt.value !== undefined && !player.inner
+  if (!isChapter || !followsPods(item, player.steps)) return { ...own, mark: 'pending', isBehind: true }
+  const count = own.count.replace(/^\d+/, String(ready))
+  return {
+    item,
+    count,
+    mark: count === `${ready}/${ready}` ? 'running' : 'pending',
+    sentence: `${count} pods are ready`,
+  }
+}
+const entries = computed(() => split.value.shown.map(entryOf))
 
 /** The strip is the legend of the pods' colours. */
 function swatchOf(item: ApiObject): string | undefined {
@@ -77,12 +97,12 @@ function swatchOf(item: ApiObject): string | undefined {
       </button>
     </template>
     <button
-      v-for="item in split.shown"
+      v-for="{ item, count, mark, sentence, isBehind } in entries"
       :key="item.metadata.uid"
       v-draws="item"
       class="button"
       :style="{ boxShadow: swatchOf(item) }"
-      :title="`${item.metadata.namespace}/${item.metadata.name}: ${cluster.health(item).sentence}`"
+      :title="`${item.metadata.namespace}/${item.metadata.name}: ${sentence}`"
       @click="navigation.selectObject(referenceTo(item))"
       @contextmenu="showRehearseMenu($event, referenceTo(item))"
       @pointerenter="emit('point', item)"
@@ -90,11 +110,11 @@ function swatchOf(item: ApiObject): string | undefined {
       @pointerleave="emit('point', undefined)"
       @blur="emit('point', undefined)"
     >
-      <StateMark :mark="inPast(item) ? 'pending' : cluster.health(item).mark" :size="10" />
+      <StateMark :mark="mark" :size="10" />
       <span class="third">{{ item.kind }}</span>
       <ShortName class="name" :name="item.metadata.name" :namespace="item.metadata.namespace" />
-      <span class="fact second">{{ countOf(item) }}</span>
-      <span v-if="inPast(item)?.isBehind" class="second">status {{ behindText }}</span>
+      <span class="fact second">{{ count }}</span>
+      <span v-if="isBehind" class="second">status {{ behindText }}</span>
     </button>
     <MoreItems :count="split.others.length" label="Your other workloads">
       <span v-for="item in split.others" :key="item.metadata.uid">

@@ -1,10 +1,11 @@
 import { shallowReactive } from 'vue'
 import type { BridgeError } from '../../../preload/contract/bridge.ts'
 import type { WatchEvent } from '../../../preload/contract/watch-event.ts'
-import { bridge, call } from '../bridge/bridge.ts'
+import { bridge } from '../bridge/bridge.ts'
 import { isPast, onViewChange } from '../bridge/past.ts'
 import { readPast } from '../bridge/read-past.ts'
 import { ApiError, tableType } from './client.ts'
+import { pastListReader } from './past-list-reader.ts'
 import { readPages, type ListPage } from './read-pages.ts'
 
 /** Receives a reflector's lists and watch events. `List` is the body of the list or Table. */
@@ -40,17 +41,14 @@ export function reflect<List extends ListPage>(
     stopLive?.()
     stopLive = undefined
   })
-  const stopPast = readPast(
-    (at) => call('time.listAt', { at, path: `${path}?${query}`, table: accept === tableType }),
-    {
-      value: (body) => {
-        sink.replace(JSON.parse(body) as List)
-        sink.state('live')
-      },
-      error: (error) => sink.state('stale', error),
-      present: () => (stopLive = reflectLive(path, query, accept, sink)),
+  const stopPast = readPast(pastListReader<List>(`${path}?${query}`, accept === tableType), {
+    value: (list) => {
+      sink.replace(list)
+      sink.state('live')
     },
-  )
+    error: (error) => sink.state('stale', error),
+    present: () => (stopLive = reflectLive(path, query, accept, sink)),
+  })
   return () => {
     forget()
     stopPast()

@@ -1,4 +1,4 @@
-import { onViewChange, viewedAt } from './past.ts'
+import { onViewChange, viewedAt, viewedBounds } from './past.ts'
 
 /**
  * Calls `read` whenever the viewed instant changes, one call at a time, so that dragging does not queue up calls. On
@@ -14,13 +14,15 @@ export function readPast<T>(
     if (reading) return
     reading = true
     let at: number | undefined
+    let bounds: object | undefined
     do {
       at = viewedAt.value
+      bounds = viewedBounds.value
       await read(at ?? Number.MAX_SAFE_INTEGER).then(
         (value) => stopped || sink.value(value),
         (error: Error) => stopped || sink.error(error),
       )
-    } while (!stopped && at !== viewedAt.value)
+    } while (!stopped && (at !== viewedAt.value || bounds !== viewedBounds.value))
     reading = false
     if (!stopped && at === undefined) sink.present?.()
   }

@@ -3,8 +3,10 @@ import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue'
 import { lineOf, storyOfLine } from '../../../main/explain/story/share/typed-line.ts'
 import { viewOfComponent } from '../../../preload/contract/components.ts'
 import type { CommandSummary } from '../../../preload/contract/history.ts'
+import { momentAfter, type StoryMoment } from '../../../preload/contract/story-moment.ts'
 import { commandStepKey, outcomeKey, type Chapter, type StoryStep } from '../../../preload/contract/story.ts'
-import { chapterAt, viewChapterAt } from '../bridge/past.ts'
+import { chapterAt, viewChapter } from '../bridge/past.ts'
+import { reuseEqual } from '../bridge/reuse-equal.ts'
 import { useCommands } from './commands.ts'
 import { useLab } from './lab.ts'
 import { useLesson } from './lessons.ts'
@@ -18,8 +20,6 @@ import { call } from '../bridge/bridge.ts'
 
 /** About 240 words a minute, and a look at the picture. */
 const readingMs = (sentence: string): number => 1_200 + sentence.length * 40
-/** A write reaches the watchers just after its request has ended. */
-const deliveryMs = 0.5
 
 const stepsOf = (chapters: readonly Chapter[]): StoryStep[] => chapters.flatMap(({ steps }) => steps)
 
@@ -130,15 +130,14 @@ export const usePlayer = defineStore('player', () => {
   })
   watch([() => subject.isOpen, () => subject.hasView], ([isOpen]) => isOpen || (playing.value = false))
 
-  // The map shows the cluster as it was when the chapter ended, or the next began.
-  const time = computed(() => {
+  // The map shows the chapter's result. The command's own step and the outcome show the present.
+  const moment = computed<StoryMoment | undefined>((before) => {
     if ((subject.picture ?? 'story') === 'story' || !step.value || step.value.key === commandStepKey) return undefined
-    const next = inner.value ? undefined : walked.value[index.value + 1]
-    return Math.min(step.value.until, next?.time ?? Infinity) + deliveryMs
+    return reuseEqual(before, momentAfter(walked.value, index.value, inner.value))
   })
-  watch(time, viewChapterAt, { immediate: true })
-  watch(chapterAt, (at) => at === undefined && time.value !== undefined && byHand(show)(undefined))
-  onScopeDispose(() => viewChapterAt(undefined))
+  watch(moment, viewChapter, { immediate: true })
+  watch(chapterAt, (at) => at === undefined && moment.value !== undefined && byHand(show)(undefined))
+  onScopeDispose(() => viewChapter(undefined))
 
   function endStages(): void {
     if (stage.value !== undefined) playing.value = false
@@ -181,7 +180,6 @@ export const usePlayer = defineStore('player', () => {
     steps: computed(() => stepsOf([...chapters.value, ...asides.value])),
     isAside,
     walked,
-    walkedSteps,
     index,
     chapter,
     /** The step inside the chapter, if the user went in. */

@@ -1,11 +1,12 @@
+import type { Bounds, BoundsByKey } from '../../../../preload/contract/story-moment.ts'
 import type { KindInventory } from '../../../../preload/contract/time.ts'
 import type { Kind } from '../../../api/kinds/kind.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import type { CacheChange } from '../../../control-plane/apiserver/storage/cache-change.ts'
-import { cacheKey } from '../../../control-plane/apiserver/storage/keys.ts'
+import { cacheKey, rangeStart } from '../../../control-plane/apiserver/storage/keys.ts'
 import { withVersion } from '../../../control-plane/apiserver/storage/stored-objects.ts'
 import type { KeyValue } from '../../../control-plane/etcd/client.ts'
-import { VersionStore, type Retention } from '../../objects/version-store.ts'
+import { VersionStore, type Retention, type StoredVersion } from '../../objects/version-store.ts'
 
 type Stored = Pick<KeyValue, 'value' | 'modRevision'>
 
@@ -18,6 +19,23 @@ export interface ObjectVersion<T> {
 const openingBrace = 0x7b
 const encoder = new TextEncoder()
 const decoder = new TextDecoder()
+
+/** Finds the version that a write made, or -1. A deletion has no revision, so it is what follows the last earlier one. */
+export function indexOfWrite(versions: readonly StoredVersion<Stored>[], revision: number): number {
+  const written = versions.findIndex(({ value }) => value?.modRevision === revision)
+  if (written >= 0) return written
+  const next = versions.findLastIndex(({ value }) => value && value.modRevision < revision) + 1
+  return next > 0 && versions[next] && !versions[next].value ? next : -1
+}
+
+function versionWithin(versions: readonly StoredVersion<Stored>[], at: number, bounds: Bounds): Stored | undefined {
+  const [told = -1, untold = -1] = [bounds.told, bounds.untold].map((each) => each && indexOfWrite(versions, each))
+  const byClock = versions.findLastIndex(({ time }) => time <= at)
+  return versions[Math.max(told, untold < 0 ? byClock : Math.min(byClock, untold - 1))]?.value
+}
+
+export const decoded = ({ value, modRevision }: Stored): KubeObject =>
+  withVersion(JSON.parse(decoder.decode(value)) as KubeObject, modRevision)
 
 /**
  * Past versions of objects, as the window's API server saw them. It shares etcd's bytes, so recording copies nothing.
@@ -52,10 +70,18 @@ export class ObjectHistory {
 
   /** Lists in key order. An empty namespace means all namespaces. */
   list(storagePrefix: string, namespace: string, time: number): KubeObject[] {
-    return [...this.versions.at(storagePrefix, time)]
-      .filter(([key]) => !namespace || key.startsWith(`${namespace}/`))
-      .sort(([a], [b]) => (a < b ? -1 : 1))
-      .map(([, { value, modRevision }]) => withVersion(JSON.parse(decoder.decode(value)) as KubeObject, modRevision))
+    return [...this.stored(storagePrefix, namespace, time).values()].map(decoded)
+  }
+
+  stored(storagePrefix: string, namespace: string, time: number, bounds: BoundsByKey = {}): Map<string, Stored> {
+    const found: Map<string, Stored | undefined> = this.versions.at(storagePrefix, time)
+    const start = rangeStart(storagePrefix)
+    for (const etcdKey of Object.keys(bounds).filter((each) => each.startsWith(start))) {
+      const key = etcdKey.slice(start.length)
+      found.set(key, versionWithin(this.versions.of(storagePrefix, key), time, bounds[etcdKey]!))
+    }
+    const keys = [...found.keys()].filter((key) => found.get(key) && (!namespace || key.startsWith(`${namespace}/`)))
+    return new Map(keys.sort().map((key) => [key, found.get(key)!]))
   }
 
   /** The versions up to `time` of each key that starts with `keyPrefix`. Undefined for more than `keysMax` keys. */

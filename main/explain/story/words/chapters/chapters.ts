@@ -7,7 +7,16 @@ import { mainEvents } from '../../fold/parts.ts'
 import { chapterText, chapterTitle } from './chapter-text.ts'
 import { fitted, ranks, wordCount, type Line, type Room } from './fit.ts'
 import { linesOf, type LineOptions } from './lines.ts'
-import { distinctHops, hasEvent, isMain, stepsOf, withDeltas, type StepOptions, type WordedStep } from './steps.ts'
+import {
+  distinctHops,
+  hasEvent,
+  isMain,
+  stepsOf,
+  withDeltas,
+  writesOf,
+  type StepOptions,
+  type WordedStep,
+} from './steps.ts'
 
 /** A request can end after the component that it woke has begun. */
 const jitterMs = 50
@@ -166,6 +175,7 @@ function chapterOf({ section, steps, lines }: Draft, earliest: number, { start, 
     hops: distinctHops([...shown, ...consequences].flatMap(({ step }) => step.hops)),
     ...(nearestRule && { nearestRule }),
     deltas: [],
+    ...(hasDeltas && { writes: writesOf(parts.flatMap(({ events }) => events)) }),
     steps: steps.map((step) => (hasDeltas ? withDeltas(step) : step.step)),
   }
 }

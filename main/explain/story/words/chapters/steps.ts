@@ -2,7 +2,7 @@
 import { lowerFirst } from '../../../../../preload/contract/letter-case.ts'
 import type { ObjectDelta } from '../../../../../preload/contract/object-delta.ts'
 import { machineOf } from '../../../../../preload/contract/process-id.ts'
-import type { Hop, StoryStep } from '../../../../../preload/contract/story.ts'
+import type { Hop, StoryStep, StoryWrite } from '../../../../../preload/contract/story.ts'
 import type { ObjectKey } from '../../../../../preload/contract/topics/records.ts'
 import { plural } from '../../../../text/plural.ts'
 import { groupBy } from '../../../objects/group-by.ts'
@@ -143,9 +143,17 @@ function stepOf(
   return { step, group, words }
 }
 
+/** A request and etcd's commit have the write too, but another event tells it. A warning only writes an Event. */
+const isStoring = ({ act }: StoryEvent): boolean => !isOneOf(act.type, 'requested', 'committed', 'warning')
+
+export const writesOf = (events: readonly StoryEvent[]): StoryWrite[] =>
+  events
+    .filter(isStoring)
+    .flatMap(({ write, time }) => (write ? { key: write.etcdKey, revision: write.revision, time } : []))
+
 /** Adds the net change of each object that the step wrote, starting with the shown one. */
 export function withDeltas({ step, group: { shown, events: all } }: WordedStep): StoryStep {
-  if (isOneOf(shown.act.type, 'requested', 'committed', 'warning')) return step
+  if (!isStoring(shown)) return step
   const first = [shown, ...all]
   const keys = [...new Set(first.flatMap(({ write }) => write?.etcdKey ?? []))].slice(0, objectsMax)
   const deltas: ObjectDelta[] = []
@@ -154,5 +162,5 @@ export function withDeltas({ step, group: { shown, events: all } }: WordedStep):
     const [oldest, newest] = [writes[0]?.write?.change, writes.at(-1)?.write?.change]
     if (oldest && newest) deltas.push({ before: oldest.before, after: newest.after })
   }
-  return { ...step, deltas: shortened(deltas), deltasDropped: deltas.length < keys.length }
+  return { ...step, writes: writesOf(all), deltas: shortened(deltas), deltasDropped: deltas.length < keys.length }
 }
