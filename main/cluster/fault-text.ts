@@ -4,7 +4,7 @@ import type { TimelineMark } from '../../preload/contract/time.ts'
 import type { Machine } from '../kernel/machine.ts'
 import type { FaultTarget, InjectedFault } from '../explain/observer/recording/machine-records.ts'
 import { outageText } from '../explain/objects/outage.ts'
-import { code } from '../text/marked-text.ts'
+import { code, prose, type Prose } from '../text/marked-text.ts'
 import type { Fault } from './cluster.ts'
 
 export function faultText(fault: Fault): string {
@@ -76,37 +76,37 @@ function targetOf(fault: Fault): FaultTarget {
 }
 
 /** Says what the user did, to follow "you" in another story's heading. */
-function pastActionText(fault: Fault): string {
+function pastActionText(fault: Fault): Prose {
   switch (fault.type) {
     case 'powerOff':
-      return `powered ${code(fault.machine)} off`
+      return prose`powered ${code(fault.machine)} off`
     case 'powerOn':
-      return `powered ${code(fault.machine)} on`
+      return prose`powered ${code(fault.machine)} on`
     case 'partition':
-      return `cut ${code(fault.a)} off from ${code(fault.b)}`
+      return prose`cut ${code(fault.a)} off from ${code(fault.b)}`
     case 'heal':
-      return `reconnected ${code(fault.b)} to ${code(fault.a)}`
+      return prose`reconnected ${code(fault.b)} to ${code(fault.a)}`
     case 'terminateInstance':
-      return `terminated ${code(fault.instance)}`
+      return prose`terminated ${code(fault.instance)}`
     case 'cloudTrouble':
       return `${fault.trouble.latencyMs || fault.trouble.errorRate ? 'degraded' : 'restored'} the cloud’s API`
     case 'freeze':
     case 'thaw':
     case 'kill': {
       const verb = { freeze: 'froze', thaw: 'thawed', kill: 'killed' }[fault.type]
-      return `${verb} ${processOf(fault.processId)} on ${code(machineOf(fault.processId))}`
+      return prose`${verb} ${processOf(fault.processId)} on ${code(machineOf(fault.processId))}`
     }
   }
 }
 
 /** The heading of a fault's story if nothing follows from it, or no longer does. */
-function resultText(fault: Fault): string {
-  if (fault.type === 'powerOn') return `${code(fault.machine)} is running again`
+function resultText(fault: Fault): Prose {
+  if (fault.type === 'powerOn') return prose`${code(fault.machine)} is running again`
   if ('a' in fault)
-    return `${code(fault.a)} and ${code(fault.b)} ${fault.type === 'heal' ? 'are connected again' : 'were cut off from each other'}`
+    return prose`${code(fault.a)} and ${code(fault.b)} ${fault.type === 'heal' ? 'are connected again' : 'were cut off from each other'}`
   if (!('processId' in fault)) return ''
   const state = { freeze: 'was frozen', thaw: 'is running again', kill: 'was killed' }[fault.type]
-  return `${processOf(fault.processId)} on ${code(machineOf(fault.processId))} ${state}`
+  return prose`${processOf(fault.processId)} on ${code(machineOf(fault.processId))} ${state}`
 }
 
 /** Call it before the fault takes effect. */
@@ -134,7 +134,7 @@ export function injectedFault(
   serverAddress: string,
 ): InjectedFault {
   const runs = (machine: string, process: string): boolean => machines.get(machine)?.process(process) !== undefined
-  const described = (process: string, sentence: string, nodes: string[], isRepair = false): InjectedFault => ({
+  const described = (process: string, sentence: Prose, nodes: string[], isRepair = false): InjectedFault => ({
     sentence,
     pastAction: pastActionText(fault),
     effect: effectText(fault, machines),
@@ -151,21 +151,23 @@ export function injectedFault(
     case 'terminateInstance': {
       const name = fault.type === 'terminateInstance' ? fault.instance : fault.machine
       const event =
-        fault.type === 'powerOff' ? `You power off ${code(name)}` : `You terminate the instance of ${code(name)}`
+        fault.type === 'powerOff'
+          ? prose`You power off ${code(name)}`
+          : prose`You terminate the instance of ${code(name)}`
       const rest = runs(name, 'kube-apiserver') ? 'its API server stops answering' : 'its kubelet’s heartbeats stop'
       const clients = runs(name, 'kube-apiserver')
         ? ''
         : ' Until the control plane notices, Services still send connections to its pods.'
       return described(
         `kubelet@${name}`,
-        `${event}. Its containers stop, and ${rest}.${clients}`,
+        prose`${event}. Its containers stop, and ${rest}.${clients}`,
         runs(name, 'kubelet') ? [name] : [],
       )
     }
     case 'powerOn':
       return described(
         `kubelet@${fault.machine}`,
-        `You power on ${code(fault.machine)}, and it boots.`,
+        prose`You power on ${code(fault.machine)}, and it boots.`,
         [fault.machine],
         true,
       )
@@ -175,14 +177,14 @@ export function injectedFault(
       const isServer = (name: string): boolean => runs(name, 'kube-apiserver') || !runs(name, 'kubelet')
       const nodes = [a, b].filter((name) => !isServer(name) && isServer(name === a ? b : a))
       const process = `kubelet@${nodes[0] ?? a}`
-      if (fault.type === 'heal') return described(process, `You reconnect ${code(a)} to ${code(b)}.`, nodes, true)
+      if (fault.type === 'heal') return described(process, prose`You reconnect ${code(a)} to ${code(b)}.`, nodes, true)
       // Behind a load balancer, a kubelet may be using another API server.
       const isCertain = [a, b].some((name) => (machines.get(name)?.stack.address ?? serverAddress) === serverAddress)
       const effect = !nodes[0]
         ? 'Heartbeats do not use that link, so the control plane does not notice.'
-        : `The containers on ${code(nodes[0])} keep running, but its heartbeats are lost${isCertain ? '' : ' whenever the load balancer picks that API server'}.`
+        : prose`The containers on ${code(nodes[0])} keep running, but its heartbeats are lost${isCertain ? '' : ' whenever the load balancer picks that API server'}.`
       return {
-        ...described(process, `You cut the network between ${code(a)} and ${code(b)}.`, isCertain ? nodes : []),
+        ...described(process, prose`You cut the network between ${code(a)} and ${code(b)}.`, isCertain ? nodes : []),
         effect,
       }
     }
@@ -194,7 +196,7 @@ export function injectedFault(
       const nodes = fault.type !== 'kill' && (name === 'kubelet' || name === 'containerd') ? [machine] : []
       return described(
         fault.processId,
-        `You ${fault.type} ${name} on ${code(machine)} with ${signal}.`,
+        prose`You ${fault.type} ${name} on ${code(machine)} with ${signal}.`,
         nodes,
         fault.type === 'thaw',
       )

@@ -6,7 +6,7 @@ import { findingsOf } from '../explain/diagnosis/findings.ts'
 import { lazy } from '../explain/diagnosis/lazy.ts'
 import { findProblems } from '../explain/diagnosis/problems.ts'
 import { isCallOf, problemOfTraffic } from '../explain/diagnosis/traffic-problems.ts'
-import { unmarked } from '../text/marked-text.ts'
+import { prose, unmarked } from '../text/marked-text.ts'
 import type { Cluster } from './cluster.ts'
 import { labSnapshot } from './lab-snapshot.ts'
 
@@ -30,7 +30,7 @@ export function trafficResults(cluster: Cluster, query: TrafficQuery): TrafficRe
   const advised = (failure: TrafficFailure): TrafficFailure => {
     const finding = findingOf(failure)
     if (!finding) return failure
-    return { ...failure, fix: unmarked(`${finding.cause} ${fixOf(finding).purpose}.`) }
+    return { ...failure, fix: unmarked(prose`${finding.cause} ${fixOf(finding).purpose}.`) }
   }
   return cluster.load
     .results(query)

@@ -1,9 +1,35 @@
-/** In a sentence, backticks mark a name or a value. As in Markdown, a longer fence marks one that has backticks. */
+/** Sentences are output only: code writes them with `prose`, passes them on, and draws them. It never reads their words. */
+
+declare const hasMarks: unique symbol
+declare const refusesTemplates: unique symbol
+
+/** The compiler refuses a symbol in a plain template or a sum, and the linter refuses an object in `join` or `String`. */
+type Marked = (symbol & { readonly [refusesTemplates]: true }) | { readonly [hasMarks]: true }
+
+/**
+ * Words for a reader, in which names and values may be marked as code. It has no string methods. At run time it is a string
+ * in which backticks are the marks, so it can be compared, sent to a window and stored.
+ */
+export type Prose = string | Marked
+
+/** The result of a function that adds no mark: a plain string stays one. */
+export type SameText<T extends Prose> = [T] extends [string] ? string : Prose
+
+/** Draws a sentence with its backticks, for a place that shows Markdown's marks, such as an assistant's answer. */
+export const withMarks = (sentence: Prose): string => sentence as string
+
+/** Writes a sentence or a part of one: prose`Pod ${code(name)} is not Ready.` */
+export const prose = (words: TemplateStringsArray, ...values: readonly (Prose | number | undefined)[]): Prose =>
+  words.reduce((text, next, index) => `${text}${values[index - 1] as string}${next}`)
+
+export const joined = <T extends Prose>(parts: readonly T[], separator: string): SameText<T> =>
+  parts.map(withMarks).join(separator)
 
 /** Two backticks are an empty value. */
 const fenceMin = 3
 
-export function code(value: string | number | undefined): string {
+/** Marks a name or a value. As in Markdown, a longer fence marks one that has backticks. */
+export function code(value: string | number | undefined): Prose {
   const text = String(value ?? '')
   const longest = (text.match(/`+/g) ?? []).reduce((most, { length }) => Math.max(most, length), 0)
   if (longest === 0) return `\`${text}\``
@@ -12,18 +38,18 @@ export function code(value: string | number | undefined): string {
 }
 
 /** Lets a plain text, such as a program's message, stand in a marked one. If it has backticks, all of it becomes code. */
-export const literal = (text: string): string => (text.includes('`') ? code(text) : text)
+export const literal = (text: string): Prose => (text.includes('`') ? code(text) : text)
 
-/** Quotes a program's message in a sentence of its own, without the full stop. `message` is marked text. */
-export const quotation = (message: string): string => `The message is “${message}”`
+/** Quotes a program's message in a sentence of its own, without the full stop. */
+export const quotation = (message: Prose): Prose => prose`The message is “${message}”`
 
 /** Marks names as code in a plain sentence: those in quotes, and the given ones after their noun. */
-export function withCode(text: string, names: readonly (string | undefined)[]): string {
+export function withCode(text: string, names: readonly (string | undefined)[]): Prose {
   return text
-    .replace(/“(.*?)”/g, (_, name: string) => code(name))
+    .replace(/“(.*?)”/g, (_, name: string) => withMarks(code(name)))
     .replace(
       /(?<=\b(?:[Pp]od|[Mm]achine|Node|Deployment|Service|NetworkPolicy|namespace|added|asked|got|on|to|Use) )[\w./:-]*\w/g,
-      (word) => (names.includes(word) ? code(word) : word),
+      (word) => (names.includes(word) ? withMarks(code(word)) : word),
     )
 }
 
@@ -34,8 +60,8 @@ export interface MarkedPart {
   readonly source: string
 }
 
-export function markedParts(sentence: string): MarkedPart[] {
-  return Array.from(sentence.matchAll(/(`{3,}) (.*?) \1|`([^`]*)`|[^`]+|`/gs), ([source, , fenced, plain]) => ({
+export function markedParts(sentence: Prose): MarkedPart[] {
+  return Array.from(withMarks(sentence).matchAll(/(`{3,}) (.*?) \1|`([^`]*)`|[^`]+|`/gs), ([source, , fenced, plain]) => ({
     text: fenced ?? plain ?? source,
     isCode: (fenced ?? plain) !== undefined,
     source,
@@ -43,7 +69,7 @@ export function markedParts(sentence: string): MarkedPart[] {
 }
 
 /** For a place that shows plain text. */
-export const unmarked = (sentence: string): string =>
+export const unmarked = (sentence: Prose): string =>
   markedParts(sentence)
     .map(({ text }) => text)
     .join('')
@@ -55,7 +81,8 @@ export const proseOf = (text: string): string =>
     .join('')
 
 /** A full stop inside a marked name ends no sentence. */
-export function firstSentence(text: string): string {
+export function firstSentence(sentences: Prose): Prose {
+  const text = withMarks(sentences)
   const end = proseOf(text).search(/\.(?= |$)/)
   return end < 0 ? text : text.slice(0, end + 1)
 }

@@ -1,10 +1,11 @@
-import { proseOf } from './marked-text.ts'
+import { proseOf, withMarks, type Prose } from './marked-text.ts'
 
 /**
  * Splits a marked text into sentences. A full stop inside a marked name or a quotation ends none. A quoted message stays
  * with the sentence before it, so that a shortened text keeps both or neither.
  */
-export function sentencesOf(text: string): string[] {
+export function sentencesOf(sentences: Prose): Prose[] {
+  const text = withMarks(sentences)
   const prose = proseOf(text).replace(/(?<=“)[^“”]*(?=”)/g, ({ length }) => '_'.repeat(length))
   const gaps = Array.from(
     prose.matchAll(/(?<=[.?”]) (?!The message is “)(?=[A-Z`]|kube|etcd|systemd)/g),

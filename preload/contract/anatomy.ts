@@ -1,5 +1,7 @@
 /** A command taken apart: its words, the requests that it became, and the manifest that has the same result. */
 
+import type { Prose } from '../../main/text/marked-text.ts'
+
 export interface CommandPart {
   /** As the command got it. A flag's separate value is a second word. Empty for a required flag that is missing. */
   readonly words: readonly string[]
@@ -26,7 +28,7 @@ export interface ExplainedPart extends CommandPart {
 export interface LineEffect {
   readonly kind: 'reads' | 'changes' | 'unknown'
   /** Marked text. */
-  readonly text: string
+  readonly text: Prose
 }
 
 export interface LineAnatomy {

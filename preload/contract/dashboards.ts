@@ -1,3 +1,4 @@
+import type { Prose } from '../../main/text/marked-text.ts'
 import type { ObjectDelta } from './object-delta.ts'
 import type { SentEvents } from './topics/api-server.ts'
 import type { Comparison } from './topics/controllers.ts'
@@ -108,7 +109,7 @@ export interface WriteGroup {
   /** Before and after scaling the first. */
   readonly replicas?: readonly [number, number]
   /** The controller's own, as a clause. */
-  readonly reason: string | undefined
+  readonly reason: Prose | undefined
   /** The spans of the first 500 requests. */
   readonly spanIds: readonly number[]
   readonly woke: readonly WokenLoop[]

@@ -6,6 +6,7 @@ import type { InstanceKey } from './components.ts'
 import type { Wait } from './debugger.ts'
 import type { FailingCall, PodName } from './evidence.ts'
 import type { Refusal } from '../../main/api/machinery/refusal.ts'
+import type { Prose } from '../../main/text/marked-text.ts'
 
 /** Stands in for a cause while a lesson hides diagnoses. */
 export const hiddenReason = 'The reason is hidden for this task.'
@@ -98,7 +99,7 @@ export interface Evidence {
 export interface NextStep {
   /** A `repair` runs unattended, and the user makes an `edit`. Without a type, the command only reads. */
   readonly type?: 'repair' | 'edit' | undefined
-  readonly purpose: string
+  readonly purpose: Prose
   readonly command: string
   /** The command holds a secret value, so it is shown only on request. */
   readonly hasSecrets?: boolean
@@ -119,17 +120,17 @@ export interface Finding {
   /** A short label: Kubernetes' own reason, where it has one. */
   readonly reason: string
   /** Whole sentences. Backticks mark names and values. */
-  readonly cause: string
+  readonly cause: Prose
   /** The start of `cause`, if the rest only says where else to look. */
-  readonly symptom?: string | undefined
+  readonly symptom?: Prose | undefined
   /** For a component: what the cause does to it. */
-  readonly consequence?: string | undefined
+  readonly consequence?: Prose | undefined
   /** What to edit. The first is the culprit, and the others are the far ends of a mismatch. */
   readonly suspects?: readonly Suspect[] | undefined
   /** The value that the culprit's field needs, if the evidence leaves only one. */
   readonly wanted?: string | undefined
   /** Set if only a symptom is known: what was checked and ruled out, a clause each. */
-  readonly checked?: readonly string[] | undefined
+  readonly checked?: readonly Prose[] | undefined
   /** The suspect comes from the call's path. It may change while the fault lasts, so it is no part of the problem's ID. */
   readonly isSuspected?: boolean | undefined
   readonly history?: History | undefined
@@ -174,7 +175,7 @@ export interface Finding {
   /** An add-on that would fix it. */
   readonly addon?: RemedyAddon | undefined
   /** What Orrery offers for something that the lab lacks. Findings with the same `key` are one problem. */
-  readonly remedy?: { readonly lack?: string; readonly offer: string; readonly key?: string | undefined } | undefined
+  readonly remedy?: { readonly lack?: Prose; readonly offer: Prose; readonly key?: string | undefined } | undefined
   /** An image that failed to pull, for which the lab may offer remedies. */
   readonly image?: string | undefined
   /** Set if secret values are masked in these fields. Show it only on request. */
@@ -189,8 +190,8 @@ export interface ShownFinding {
   /** The label. */
   readonly reason: string
   /** The first sentence of the cause, which names its subject. */
-  readonly sentence: string
-  readonly cause: string
+  readonly sentence: Prose
+  readonly cause: Prose
 }
 
 type Revealed = Pick<Finding, 'cause' | 'symptom' | 'consequence' | 'evidence' | 'suspects' | 'checked' | 'history'> & {

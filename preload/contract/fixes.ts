@@ -1,3 +1,5 @@
+import type { Prose } from '../../main/text/marked-text.ts'
+
 /** A longer command is offered as an edit. */
 export const readableCommandMax = 200
 
@@ -38,7 +40,7 @@ export type TrialResult =
       readonly state: 'ended' | 'remains'
       readonly elapsedMs: number
       /** The causes of the problems that appear with the fix, and not without it. */
-      readonly newProblems: readonly string[]
+      readonly newProblems: readonly Prose[]
     }
   | ({ readonly state: 'failed' } & FailedCommand)
   /** Nothing was learned. `message` is a sentence. */

@@ -1,3 +1,4 @@
+import type { Prose } from '../../main/text/marked-text.ts'
 import type { ShownFinding } from './finding.ts'
 import type { EditedFile } from './terminal-marks.ts'
 
@@ -13,13 +14,13 @@ export interface Hint {
    */
   readonly topic: 'syntax' | 'cluster' | 'effect'
   /** Backticks mark names and values. It has no control characters. */
-  readonly text: string
+  readonly text: Prose
   /** The finding that the text tells, if the hint is about something that is broken. */
   readonly finding?: ShownFinding | undefined
   /** That finding's id in Problems. */
   readonly findingId?: string | undefined
   /** For a `cluster` hint, the rule without the cluster's objects. Lessons that hide diagnoses show it instead. */
-  readonly rule?: string | undefined
+  readonly rule?: Prose | undefined
   /** A quoted command line without control characters, for the terminal in which the mistake was made. */
   readonly correction?: string | undefined
   /** The correction holds a secret value, so it is typed but not shown. */

@@ -1,3 +1,4 @@
+import type { Prose } from '../../main/text/marked-text.ts'
 import type { Hint } from './hints.ts'
 
 /** Offsets into the checked text, in UTF-16 code units. */
@@ -12,7 +13,7 @@ export interface TextEdit extends TextRange {
 
 export interface ManifestFix {
   /** A button's label, such as "Change to `imagePullPolicy`". Backticks mark names and values. */
-  readonly title: string
+  readonly title: Prose
   /** Sorted, and without overlaps. Each refers to the checked text. */
   readonly edits: readonly TextEdit[]
 }
@@ -25,7 +26,7 @@ export interface ManifestMistake extends TextRange, Pick<Hint, 'rule'> {
   /** As for a hint. A lesson that hides diagnoses shows `rule` in place of a `cluster` mistake's text. */
   readonly topic: 'syntax' | 'cluster'
   /** Whole sentences, which say what is wrong and then what to do. Backticks mark names and values. */
-  readonly text: string
+  readonly text: Prose
   /** Only if there is just one. */
   readonly fix?: ManifestFix | undefined
   /** The API server's own words, if it has refused the object. */

@@ -1,4 +1,5 @@
 /** What an exam's review draws for a lost point. Results store it, so a change must still read the old shape. */
+import type { Prose } from '../../main/text/marked-text.ts'
 import type { CallPicture } from './call-picture.ts'
 
 export interface PointCall {
@@ -13,7 +14,7 @@ export interface PointContainer {
   readonly type: 'container'
   readonly title: string
   /** Backticks mark names and values. */
-  readonly sentence: string
+  readonly sentence: Prose
   /** Absent if the runtime refused it nothing, as when its image cannot be pulled. */
   readonly refusal?: {
     /** A path, a port or a capability. */

@@ -3,6 +3,7 @@
  * aside's `summary` are marked text, in which backticks mark names as code (`main/text/marked-text.ts`).
  */
 
+import type { Prose } from '../../main/text/marked-text.ts'
 import type { ObjectDelta } from './object-delta.ts'
 import type { ComponentName } from './components.ts'
 import type { Storyboard } from './storyboard.ts'
@@ -65,7 +66,7 @@ export interface StoryStep {
   readonly about: readonly ObjectKey[]
   /** A summary, such as `3 × Pod created`. */
   readonly title: string
-  readonly sentence: string
+  readonly sentence: Prose
   /** For a request that RBAC refused. It is a diagnosis, which a lesson may hide. */
   readonly nearestRule?: string
   readonly leads?: Leads | undefined
@@ -109,14 +110,14 @@ export interface Outcome {
   /** `failing`: something that it touched is broken, and can still be repaired. */
   readonly state: 'done' | 'waiting' | 'failing' | 'failed'
   /** The result, or what the cluster waits for. It names no cause if the query asks for no diagnoses. */
-  readonly title: string
+  readonly title: Prose
   /** The deciding reason, in at most two sentences. */
-  readonly sentence: string
+  readonly sentence: Prose
   /** Its sentence may name a cause, which a lesson may hide. */
   readonly isDiagnosis: boolean
   /** Set if the sentence gives a finding of Problems: its id there, its object if it has one, and its advice. */
   readonly problem?:
-    { readonly id: string; readonly object?: ObjectKey | undefined; readonly advice: string } | undefined
+    { readonly id: string; readonly object?: ObjectKey | undefined; readonly advice: Prose } | undefined
   /** The later story that took over what this one waited for. */
   readonly continuedBy?: StoryLink
   /** The other commands that the story names, such as the edits that a resume rolls out. */
@@ -126,7 +127,7 @@ export interface Outcome {
 /** What happened beside the path to the result. It is closed at first. */
 export interface Aside {
   /** Completes "Also: ", and names no cause: `a CoreDNS pod moved to worker-2`. */
-  readonly summary: string
+  readonly summary: Prose
   readonly chapters: readonly Chapter[]
 }
 

@@ -31,7 +31,7 @@ const processInterface = ['processes', 'files', 'images', 'persisted-files.ts'].
 const topics = 'preload/contract/topics'
 /** Types only: why a component refused or failed an object. */
 const failures = 'preload/contract/object-failure.ts'
-/** Marks the names in a component's reasons. It imports nothing. */
+/** The type of a sentence, and its marks. It imports nothing. */
 const markedText = 'main/text/marked-text.ts'
 /** What a terminal's output means. */
 const terminalMarks = [
@@ -632,6 +632,7 @@ export const layers: readonly Layer[] = [
     path: 'preload/contract',
     may: [
       'preload/contract',
+      markedText,
       'main/api/machinery',
       'main/api/kinds',
       'main/kernel/network/hop.ts',

@@ -7,7 +7,7 @@ import { secretKind } from '../../api/kinds/core/config/secret.ts'
 import type { Kind } from '../../api/kinds/kind.ts'
 import { encodeBase64Text } from '../../api/machinery/codec/base64.ts'
 import { keyOf, type KubeObject } from '../../api/machinery/object.ts'
-import { code } from '../../text/marked-text.ts'
+import { code, prose } from '../../text/marked-text.ts'
 import { annotationOf, certificateKind } from './kinds.ts'
 import { enqueueOn } from './watches.ts'
 import { anyKind } from '../../api/client/reconcile-record.ts'
@@ -67,7 +67,7 @@ function injector<T extends KubeObject>(
         because(
           name,
           anyKind,
-          () => `${code(name)} asks for a CA certificate in an annotation, and does not have the current one`,
+          () => prose`${code(name)} asks for a CA certificate in an annotation, and does not have the current one`,
         )
         const target = targets.get(undefined, name)
         const value = target && bundleFor(target)

@@ -5,7 +5,7 @@ import { conditionOf, hasCondition, withoutCondition } from '../../api/machinery
 import { isBeingDeleted, isControlledBy, keyOf, splitKey } from '../../api/machinery/object.ts'
 import { formatTime, timeOr0 } from '../../api/machinery/time.ts'
 import { certificatesOf } from '../../api/machinery/x509/certificate.ts'
-import { code, literal } from '../../text/marked-text.ts'
+import { code, literal, prose } from '../../text/marked-text.ts'
 import { applySecret } from './certificate-secret.ts'
 import { advanceIssuance, conditionsWith, nextKeyLabel, revisionOf, writeStatus } from './issuance.ts'
 import {
@@ -64,7 +64,7 @@ export function certificatesController(ownsSecrets: boolean): ControllerDefiniti
           .list(namespace)
           .filter((each) => each.metadata.labels?.[nextKeyLabel] && isControlledBy(each, certificate))
           .filter(({ metadata }) => metadata.name !== status?.nextPrivateKeySecretName)
-        context.because(key, anyKind, () => `Certificate ${code(name)} no longer needs the object`)
+        context.because(key, anyKind, () => prose`Certificate ${code(name)} no longer needs the object`)
         for (const each of unusedKeys) await remove(client, secretKind, each)
         const oldestKept = (status?.revision ?? 0) - (spec.revisionHistoryLimit ?? 1) + 1
         for (const each of own) if (revisionOf(each) < oldestKept) await remove(client, requestKind, each)
@@ -109,8 +109,8 @@ async function reconcile(context: ControllerContext, observed: Observed, ownsSec
   const retryAt = retryTimeOf(certificate)
   context.because(keyOf(certificate), anyKind, () =>
     problem
-      ? `Secret ${code(spec.secretName)} has no valid certificate (${literal(problem[1])})`
-      : `Secret ${code(spec.secretName)} has a certificate that is valid until ${notAfter}`,
+      ? prose`Secret ${code(spec.secretName)} has no valid certificate (${literal(problem[1])})`
+      : prose`Secret ${code(spec.secretName)} has a certificate that is valid until ${notAfter}`,
   )
   const trigger: Report | undefined =
     mismatch ??

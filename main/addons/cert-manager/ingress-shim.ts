@@ -13,7 +13,7 @@ import {
   type CertificateSpec,
   type IssuerReference,
 } from './kinds.ts'
-import { code } from '../../text/marked-text.ts'
+import { code, prose } from '../../text/marked-text.ts'
 import { getLive, remove } from './secrets.ts'
 import { defaultUsages, subjectFields } from './signing.ts'
 import { validateCertificate } from './validation.ts'
@@ -42,7 +42,7 @@ export function ingressShim(defaultIssuer: IssuerReference): ControllerDefinitio
             key,
             `Certificate/${name}`,
             () =>
-              `Ingress ${code(ingressName)} asks issuer ${code(spec.issuerRef.name)} for a certificate in Secret ${code(name)}`,
+              prose`Ingress ${code(ingressName)} asks issuer ${code(spec.issuerRef.name)} for a certificate in Secret ${code(name)}`,
           )
           const existing = await getLive(client, certificateKind, name, namespace)
           if (!existing) {
@@ -62,7 +62,7 @@ export function ingressShim(defaultIssuer: IssuerReference): ControllerDefinitio
           because(
             key,
             'Certificate',
-            () => `Ingress ${code(ingressName)} no longer names Secret ${code(each.spec.secretName)}`,
+            () => prose`Ingress ${code(ingressName)} no longer names Secret ${code(each.spec.secretName)}`,
           )
           await remove(client, certificateKind, each)
           const message = `Successfully deleted unrequired Certificate "${each.metadata.name}"`

@@ -8,7 +8,7 @@ import { controllerReference, isControlledBy, keyOf } from '../../api/machinery/
 import { formatTime, timeOr0 } from '../../api/machinery/time.ts'
 import { certificatesOf } from '../../api/machinery/x509/certificate.ts'
 import { isKeyPair, parsePrivateKey, privateKeyPem, type PrivateKey } from '../../api/machinery/x509/keys.ts'
-import { code } from '../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../text/marked-text.ts'
 import { applySecret, managedLabel } from './certificate-secret.ts'
 import {
   annotationOf,
@@ -70,15 +70,17 @@ export async function advanceIssuance(
 ): Promise<void> {
   const { client, events, process } = context
   const { spec, status, metadata } = certificate
-  const because = (reason: string): void => context.because(keyOf(certificate), anyKind, () => reason)
+  const because = (reason: Prose): void => context.because(keyOf(certificate), anyKind, () => reason)
   const keyName = status?.nextPrivateKeySecretName
   const keySecret = keyName ? await getLive(client, secretKind, keyName, metadata.namespace) : undefined
   const key = parsePrivateKey(textOf(keySecret, 'tls.key'))
-  because(`Certificate ${code(metadata.name)} needs a private key for its next certificate`)
+  because(prose`Certificate ${code(metadata.name)} needs a private key for its next certificate`)
   if (!key || keyMismatch(key, spec)) return storeNextKey(context, certificate, secret)
 
   const request = await getLive(client, requestKind, requestName(certificate), metadata.namespace)
-  because(`the private key is ready, and issuer ${code(spec.issuerRef.name)} has not signed a certificate for it yet`)
+  because(
+    prose`the private key is ready, and issuer ${code(spec.issuerRef.name)} has not signed a certificate for it yet`,
+  )
   if (!request) return createRequest(context, certificate, key)
   const failure = failureOf(request)
   const startedAt = timeOr0(conditionOf(status?.conditions, 'Issuing')?.lastTransitionTime)
@@ -91,7 +93,7 @@ export async function advanceIssuance(
     await remove(client, requestKind, request)
     return createRequest(context, certificate, key)
   }
-  because(`CertificateRequest ${code(request.metadata.name)} ${failure ? 'has failed' : 'is signed'}`)
+  because(prose`CertificateRequest ${code(request.metadata.name)} ${failure ? 'has failed' : 'is signed'}`)
   if (failure) return fail(context, certificate, failure)
   if (!hasCondition(request.status?.conditions, 'Ready')) return
 

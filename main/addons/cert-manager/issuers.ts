@@ -5,7 +5,7 @@ import type { Kind } from '../../api/kinds/kind.ts'
 import { withCondition } from '../../api/machinery/conditions.ts'
 import { keyOf, splitKey } from '../../api/machinery/object.ts'
 import { formatTime } from '../../api/machinery/time.ts'
-import { code } from '../../text/marked-text.ts'
+import { code, prose } from '../../text/marked-text.ts'
 import { record, type Issuer, type Report } from './kinds.ts'
 import { authorityIn, otherKeyNote } from './signing.ts'
 import { enqueueOn } from './watches.ts'
@@ -48,7 +48,7 @@ export function issuersController(kind: Kind<Issuer>, clusterNamespace: string):
           key,
           kind.kind,
           () =>
-            `${kind.kind} ${code(name)} ${isReady ? 'has what it needs to sign certificates' : `cannot sign (${message})`}`,
+            prose`${kind.kind} ${code(name)} ${isReady ? 'has what it needs to sign certificates' : `cannot sign (${message})`}`,
         )
         await client.update(kind, { ...issuer, status: { conditions } }, { subresource: 'status' })
         if (message) record(events, issuer, isReady, [reason, message])

@@ -15,7 +15,7 @@ import {
   type CertificateRequest,
   type Report,
 } from './kinds.ts'
-import { code } from '../../text/marked-text.ts'
+import { code, prose } from '../../text/marked-text.ts'
 import { getLive, textOf } from './secrets.ts'
 import { authorityIn, csrOf, sign } from './signing.ts'
 import { enqueueOn } from './watches.ts'
@@ -62,7 +62,7 @@ export function requestsController(clusterNamespace: string): ControllerDefiniti
           context.because(
             key,
             'CertificateRequest',
-            () => `request ${code(name)} is for one of cert-manager’s own issuers, and is not approved yet`,
+            () => prose`request ${code(name)} is for one of cert-manager’s own issuers, and is not approved yet`,
           )
           const message = 'Certificate request has been approved by cert-manager.io'
           await write({
@@ -76,7 +76,7 @@ export function requestsController(clusterNamespace: string): ControllerDefiniti
         const conditions = withCondition(before, ready, now)
         if (conditions === before) return undefined
         const { kind = '', name: issuer } = request.spec.issuerRef
-        const saw = `${kind || 'Issuer'} ${code(issuer)} ${signed ? 'is Ready and the request is approved' : `cannot sign (${event[1]})`}`
+        const saw = prose`${kind || 'Issuer'} ${code(issuer)} ${signed ? 'is Ready and the request is approved' : `cannot sign (${event[1]})`}`
         context.because(key, 'CertificateRequest', () => saw)
         if (state === 'Pending') {
           const issuerKey =

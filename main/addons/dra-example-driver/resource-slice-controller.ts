@@ -3,7 +3,7 @@ import type { Node, ResourceSlice } from '../../api/generated/types.ts'
 import { nodeKind } from '../../api/kinds/core/cluster/node.ts'
 import { resourceSliceKind } from '../../api/kinds/resource/resource-slice.ts'
 import { jsonEqual } from '../../api/machinery/equality.ts'
-import { code } from '../../text/marked-text.ts'
+import { code, prose } from '../../text/marked-text.ts'
 
 export interface ResourceSliceOptions {
   readonly driver: string
@@ -38,7 +38,7 @@ export function resourceSliceController({ driver, nodeName, slices }: ResourceSl
         because(
           key,
           'ResourceSlice',
-          () => `the published devices of ${code(nodeName)} differ from those that ${code(driver)} has`,
+          () => prose`the published devices of ${code(nodeName)} differ from those that ${code(driver)} has`,
         )
         owner ??= await client.get(nodeKind, nodeName)
         const generation = Math.max(0, ...published.list().map(({ spec }) => spec.pool.generation))

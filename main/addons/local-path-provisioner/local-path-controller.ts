@@ -23,7 +23,7 @@ import {
   selectedNodeAnnotation,
   volumeNameOf,
 } from '../shared/external-provisioning.ts'
-import { code } from '../../text/marked-text.ts'
+import { code, prose } from '../../text/marked-text.ts'
 import { checkClaim, helperName, helperPod, provisionerName, volumeFor, type HelperAction } from './plan.ts'
 import { failureIn, reportFailure } from '../../api/machinery/typed-failure.ts'
 
@@ -134,7 +134,7 @@ class LocalPathController {
         key,
         'PersistentVolume',
         () =>
-          `claim ${code(claim.metadata.name)} requests ${claim.spec?.resources?.requests?.['storage']} on ${code(nodeName)}`,
+          prose`claim ${code(claim.metadata.name)} requests ${claim.spec?.resources?.requests?.['storage']} on ${code(nodeName)}`,
       )
       if (!(await this.#runHelperPod('create', volume, nodeName, key))) return undefined
       await this.#create(volume)
@@ -209,7 +209,7 @@ class LocalPathController {
     this.#context.because(key, 'Pod', () =>
       pod
         ? 'the helper pod has ended'
-        : `a helper pod is needed to ${action} the volume’s directory on ${code(nodeName)}`,
+        : prose`a helper pod is needed to ${action} the volume’s directory on ${code(nodeName)}`,
     )
     if (pod?.metadata.deletionTimestamp) return false
     if (pod?.status?.phase === 'Succeeded') return true

@@ -11,7 +11,7 @@ import { hosted, inClusterClient } from '../../node/network/in-cluster.ts'
 import { type HttpContainer, daemonDecided } from '../../node/network/daemon-host.ts'
 import type { Program } from '../../node/runtime/processes/program.ts'
 import { withFlags } from '../shared/flags.ts'
-import { code } from '../../text/marked-text.ts'
+import { code, joined, prose } from '../../text/marked-text.ts'
 import { allocate, assignedIps, keyOf, type Allocation } from './allocate.ts'
 import { poolAnnotation, poolKind } from './kinds.ts'
 import { balancedServices, namespaceOf, serveHealth, syncOnChange, usage } from './watch.ts'
@@ -47,7 +47,7 @@ export const metallbController: Program = withFlags(usage, async (context, flags
         daemonDecided(host, {
           type: 'waits',
           object: objectKeyOf('Service', service),
-          saw: `no address pool can serve Service ${code(service.metadata.name)} (${allocation.error})`,
+          saw: prose`no address pool can serve Service ${code(service.metadata.name)} (${allocation.error})`,
           action: 'leaves the external IP pending',
           awaits: [`IPAddressPool/${namespace}/*`],
         })
@@ -56,8 +56,8 @@ export const metallbController: Program = withFlags(usage, async (context, flags
         daemonDecided(host, {
           type: 'acts',
           object: objectKeyOf('Service', service),
-          saw: `Service ${code(service.metadata.name)} has the type LoadBalancer, and pool ${code(allocation.pool)} has an address for it`,
-          action: `assigns ${allocation.ips.map(code).join(' and ')} to the Service`,
+          saw: prose`Service ${code(service.metadata.name)} has the type LoadBalancer, and pool ${code(allocation.pool)} has an address for it`,
+          action: prose`assigns ${joined(allocation.ips.map(code), ' and ')} to the Service`,
           others: [`IPAddressPool/${namespace}/${allocation.pool}`],
         })
         events.event(service, 'Normal', 'IPAllocated', `Assigned IP ${JSON.stringify(allocation.ips)}`)

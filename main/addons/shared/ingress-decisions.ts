@@ -2,21 +2,21 @@ import type { OmittedRoute } from '../../../preload/contract/topics/routing.ts'
 import type { Ingress } from '../../api/generated/types.ts'
 import { objectKeyOf, type OwnDecision } from '../../api/machinery/component-record.ts'
 import { proseList } from '../../api/machinery/prose-list.ts'
-import { code } from '../../text/marked-text.ts'
+import { code, prose } from '../../text/marked-text.ts'
 
 export const classAnnotation = 'kubernetes.io/ingress.class'
 
 export function servesIngress(ingress: Ingress, proxy: string): OwnDecision {
   const routes = (ingress.spec?.rules ?? []).flatMap(({ host = '', http }) =>
     (http?.paths ?? []).flatMap(({ path = '/', backend }) =>
-      backend.service ? `${code(host + path)} to Service ${code(backend.service.name)}` : [],
+      backend.service ? prose`${code(host + path)} to Service ${code(backend.service.name)}` : [],
     ),
   )
   return {
     type: 'acts',
     object: objectKeyOf('Ingress', ingress),
-    saw: `Ingress ${code(ingress.metadata.name)} belongs to this controller’s class`,
-    action: `loads the rules into ${proxy}${routes.length > 0 ? ` (${proseList(routes, 2)})` : ''}`,
+    saw: prose`Ingress ${code(ingress.metadata.name)} belongs to this controller’s class`,
+    action: prose`loads the rules into ${proxy}${routes.length > 0 ? prose` (${proseList(routes, 2)})` : ''}`,
     label: 'its rules are loaded',
   }
 }
@@ -41,7 +41,7 @@ export function ignoresIngress(ingress: Ingress): OwnDecision {
   return {
     type: 'waits',
     object,
-    saw: `Ingress ${code(ingress.metadata.name)} ${name ? `has the class ${code(name)}, which this controller does not serve` : 'does not name its class (`ingressClassName`)'}`,
+    saw: prose`Ingress ${code(ingress.metadata.name)} ${name ? prose`has the class ${code(name)}, which this controller does not serve` : 'does not name its class (`ingressClassName`)'}`,
     action: 'ignores the Ingress',
     awaits: [object, `IngressClass//${name ?? '*'}`],
   }

@@ -25,7 +25,7 @@ import {
 } from '../shared/ingress-decisions.ts'
 import { onAnyChange } from '../shared/published/sync-loop.ts'
 import type { UpstreamSource } from '../shared/routing/endpoints.ts'
-import { code } from '../../text/marked-text.ts'
+import { code, prose } from '../../text/marked-text.ts'
 import { isBefore31, takesClass, type Provider, type ProviderHost } from './provider.ts'
 import { normalized, type DynamicConfiguration } from './routers.ts'
 import { hostMatch } from './rule.ts'
@@ -129,8 +129,8 @@ export class IngressProvider implements Provider {
         type: 'waits',
         object,
         saw: service
-          ? `Ingress ${code(name)} sends requests to Service ${code(service)}, which cannot be used (${error})`
-          : `Ingress ${code(name)} has an error (${error})`,
+          ? prose`Ingress ${code(name)} sends requests to Service ${code(service)}, which cannot be used (${error})`
+          : prose`Ingress ${code(name)} has an error (${error})`,
         action: 'creates no route for the rule',
         awaits: service ? [object, objectKey('Service', `${namespace}/${service}`)] : [object],
         isFault: true,

@@ -1,6 +1,6 @@
 import type { Comparison, ControllerView, Reconcile } from '../../../preload/contract/topics/controllers.ts'
 import type { Process } from '../../kernel/machine.ts'
-import { unmarked } from '../../text/marked-text.ts'
+import { unmarked, type Prose } from '../../text/marked-text.ts'
 import { callEnded, callFailed } from './failing-calls.ts'
 import type { Kind } from '../kinds/kind.ts'
 import { emitDecision, type OwnDecision, objectKey } from '../machinery/component-record.ts'
@@ -25,7 +25,7 @@ import { refusalDecision } from './refusal-decision.ts'
  * `reason` returns a short marked clause with the figures that decided: "ReplicaSet web wants 5 pods and has 2". `action` is
  * the debugger's end of that sentence: "creates 3". They run only if they are read, at the latest when a write is stored.
  */
-export type Because = (key: string, target: string, reason: () => Reason, action?: () => string) => void
+export type Because = (key: string, target: string, reason: () => Reason, action?: () => Prose) => void
 
 /** Records that the running reconcile of `key` waits, keeps, reuses or gives up. Stories and the debugger show it. */
 export type Decided = (key: string, decision: OwnDecision) => void
@@ -46,7 +46,7 @@ export interface ControllerContext {
   readonly because: Because
   readonly decided: Decided
   /** Takes a reason that no story needs, such as cache lag, if the debugger is stepping the key: `explain(key)?.('…')`. */
-  explain(key: string): ((sentence: string) => void) | undefined
+  explain(key: string): ((sentence: Prose) => void) | undefined
 }
 
 /** The result of a reconcile: requeue after a delay, or undefined to wait for the next add. Errors are thrown. */

@@ -5,7 +5,7 @@ import { exposeCountdowns, type OwnCountdown } from '../machinery/countdowns.ts'
 import { semanticEqual } from '../machinery/equality.ts'
 import { isNotFound } from '../machinery/status-error.ts'
 import { formatMicroTime, timeOr0 } from '../machinery/time.ts'
-import { code } from '../../text/marked-text.ts'
+import { code, prose } from '../../text/marked-text.ts'
 import type { ApiClient, EventRecorder } from './contract.ts'
 import { callEnded, callFailed } from './failing-calls.ts'
 import type { ClientHost } from './reflector.ts'
@@ -287,14 +287,14 @@ class LeaseElection implements LeaderElection {
     // A control plane component's identity is `<machine>_<uuid>`. In a pod, it starts with the pod's name.
     const namesMachine = this.#options.identity.startsWith(`${id.split('@')[1]}_`) && previous.includes('_')
     const machine = namesMachine ? previous.split('_')[0] : undefined
-    const lease = `Lease ${code(this.#options.name)}`
+    const lease = prose`Lease ${code(this.#options.name)}`
     emitDecision(kernel.trace, id, {
       type: 'elected',
       actor: name,
       object: objectKey('Lease', this.#lockName()),
       saw: previous
-        ? `${lease} has expired, because its holder${machine ? ` on ${code(machine)}` : ''} did not renew it for ${this.#durationMs / 1000} s`
-        : `${lease} is free`,
+        ? prose`${lease} has expired, because its holder${machine ? prose` on ${code(machine)}` : ''} did not renew it for ${this.#durationMs / 1000} s`
+        : prose`${lease} is free`,
       action: 'takes the Lease and becomes the leader',
       values: previous
         ? { type: 'lease-expired', lease: this.#options.name, holder: machine, durationMs: this.#durationMs }

@@ -1,6 +1,7 @@
 import type { Comparison } from '../../../preload/contract/topics/controllers.ts'
 import type { KubeObject } from '../machinery/object.ts'
 import type { WriteValues } from '../../../preload/contract/topics/decision-values.ts'
+import type { Prose } from '../../text/marked-text.ts'
 
 /** A span event that is emitted when a reconcile starts. The controller may fill in what it compared, and why it writes. */
 export interface ReconcileRecord {
@@ -18,9 +19,9 @@ export interface ReconcileRecord {
 }
 
 /** Why a controller writes: a marked clause, with its values if stories have a whole sentence for them. */
-export type Reason = string | { readonly clause: string; readonly values: WriteValues }
+export type Reason = string | { readonly clause: Prose; readonly values: WriteValues }
 
-export const clauseOf = (reason: Reason): string => (typeof reason === 'string' ? reason : reason.clause)
+export const clauseOf = (reason: Reason): Prose => (typeof reason === 'string' ? reason : reason.clause)
 
 export interface WriteReason {
   /** The writes that it explains: `Pod`, `Pod/web-0` or `anyKind`. */

@@ -4,7 +4,7 @@ import type { OwnDecision } from '../machinery/component-record.ts'
 import { proseList } from '../machinery/prose-list.ts'
 import { StatusError } from '../machinery/status-error.ts'
 import { failureIn } from '../machinery/typed-failure.ts'
-import { code, literal } from '../../text/marked-text.ts'
+import { code, literal, prose, type Prose } from '../../text/marked-text.ts'
 
 /** What a controller does about `object` after admission refused something that it creates. Otherwise undefined. */
 export function refusalDecision(object: ObjectKey, namespace: string, error: unknown): OwnDecision | undefined {
@@ -15,7 +15,7 @@ export function refusalDecision(object: ObjectKey, namespace: string, error: unk
   return {
     type: 'waits',
     object,
-    saw: `the API server refuses the new ${refusal.refused ?? 'object'}, because ${cause}`,
+    saw: prose`the API server refuses the new ${refusal.refused ?? 'object'}, because ${cause}`,
     action: `keeps trying to create the ${refusal.refused ?? 'object'}`,
     awaits,
     // A new namespace gets its default ServiceAccount a moment later.
@@ -23,47 +23,47 @@ export function refusalDecision(object: ObjectKey, namespace: string, error: unk
   }
 }
 
-function causeOf(refusal: Failures['admission'], namespace: string, message: string): [string, ObjectKey[]] {
+function causeOf(refusal: Failures['admission'], namespace: string, message: string): [Prose, ObjectKey[]] {
   switch (refusal.reason) {
     case 'quota-exceeded': {
       const [, requested, used, limit] = /requested: (\S+), used: (\S+), limited: ([^\s\]]+)/.exec(message) ?? []
-      const figures = limit ? ` (limit ${code(limit)}, in use ${code(used)}, needed ${code(requested)})` : ''
+      const figures = limit ? prose` (limit ${code(limit)}, in use ${code(used)}, needed ${code(requested)})` : ''
       return [
-        `it would exceed ResourceQuota ${code(refusal.quota)}${figures}`,
+        prose`it would exceed ResourceQuota ${code(refusal.quota)}${figures}`,
         [`ResourceQuota/${namespace}/${refusal.quota}`],
       ]
     }
     case 'quota-unset':
       return [
-        `ResourceQuota ${code(refusal.quota)} requires every container to set ${proseList(refusal.resources.map(code), 4)}`,
+        prose`ResourceQuota ${code(refusal.quota)} requires every container to set ${proseList(refusal.resources.map(code), 4)}`,
         [`ResourceQuota/${namespace}/${refusal.quota}`, `LimitRange/${namespace}/*`],
       ]
     case 'limit-range': {
       const figures = message.split(' is forbidden: ')[1] ?? refusal.resource
-      return [`it breaks the namespace’s LimitRange (${literal(figures)})`, [`LimitRange/${namespace}/*`]]
+      return [prose`it breaks the namespace’s LimitRange (${literal(figures)})`, [`LimitRange/${namespace}/*`]]
     }
     case 'pod-security':
       return [
-        `it breaks the Pod Security level ${code(refusal.level)} of namespace ${code(namespace)} (${proseList(refusal.checks)})`,
+        prose`it breaks the Pod Security level ${code(refusal.level)} of namespace ${code(namespace)} (${proseList(refusal.checks)})`,
         [`Namespace//${namespace}`],
       ]
     case 'missing-object':
       return [
-        `${refusal.kind} ${code(refusal.name)} does not exist`,
+        prose`${refusal.kind} ${code(refusal.name)} does not exist`,
         [`${refusal.kind}/${refusal.kind === 'ServiceAccount' ? namespace : ''}/${refusal.name}`],
       ]
     case 'policy': {
       const kind = `${refusal.isMutating ? 'Mutating' : 'Validating'}AdmissionPolicy`
-      return [`${kind} ${code(refusal.policy)} denies it`, [`${kind}//${refusal.policy}`, `${kind}Binding//*`]]
+      return [prose`${kind} ${code(refusal.policy)} denies it`, [`${kind}//${refusal.policy}`, `${kind}Binding//*`]]
     }
     case 'webhook-denied':
     case 'webhook-failed':
       return [
-        `the admission webhook ${code(refusal.webhook)} ${refusal.reason === 'webhook-denied' ? 'denies it' : 'gives no valid answer'}`,
+        prose`the admission webhook ${code(refusal.webhook)} ${refusal.reason === 'webhook-denied' ? 'denies it' : 'gives no valid answer'}`,
         ['ValidatingWebhookConfiguration//*', 'MutatingWebhookConfiguration//*'],
       ]
     case 'invalid':
-      return [`its field ${code(refusal.field)} is invalid`, []]
+      return [prose`its field ${code(refusal.field)} is invalid`, []]
     case 'other':
       return ['admission rejects it', []]
   }

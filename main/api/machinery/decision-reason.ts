@@ -1,5 +1,5 @@
 import type { Decision, Lead, Ranking } from '../../../preload/contract/topics/scheduler.ts'
-import { code } from '../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../text/marked-text.ts'
 import { proseList } from './prose-list.ts'
 
 /** What each score plugin favours. */
@@ -51,12 +51,12 @@ const noteText = ({ note }: Lead): string => (note ? ` (${note})` : '')
 /** The pods that a decision preempted, as `low-1 and low-2 (priority 0)`. `mark` formats a name. */
 export function victimsText(
   { preemption, nominatedNode }: Pick<Decision, 'preemption' | 'nominatedNode'>,
-  mark: (name: string) => string = (name) => name,
-): string | undefined {
+  mark: (name: string) => Prose = (name) => name,
+): Prose | undefined {
   const trial = preemption?.find(({ node }) => node === nominatedNode)
   if (!trial?.victims.length) return undefined
   const names = trial.victims.map((key) => mark(key.slice(key.indexOf('/') + 1)))
-  return `${proseList(names, 3)} (priority ${priorityRange(trial.priorities)})`
+  return prose`${proseList(names, 3)} (priority ${priorityRange(trial.priorities)})`
 }
 
 export function priorityRange(priorities: readonly number[]): string {
@@ -65,8 +65,8 @@ export function priorityRange(priorities: readonly number[]): string {
 }
 
 /** Says why a decision's victims have to go, as a marked clause. */
-export function preemptionReason({ pod, priority, preemption, nominatedNode }: Decision): string | undefined {
+export function preemptionReason({ pod, priority, preemption, nominatedNode }: Decision): Prose | undefined {
   const trial = preemption?.find(({ node }) => node === nominatedNode)
   if (!trial) return undefined
-  return `Pod ${code(pod.split('/')[1])} has priority ${priority} and needs room on ${code(trial.node)}, which it may take from pods with priority ${priorityRange(trial.priorities)} (preemption)`
+  return prose`Pod ${code(pod.split('/')[1])} has priority ${priority} and needs room on ${code(trial.node)}, which it may take from pods with priority ${priorityRange(trial.priorities)} (preemption)`
 }

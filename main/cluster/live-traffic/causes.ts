@@ -3,6 +3,7 @@ import type { TrafficCause } from '../../../preload/contract/traffic.ts'
 import { listenerText, outranksPolicy } from '../../explain/diagnosis/judges/connection.ts'
 import type { HttpResponse } from '../../kernel/http.ts'
 import { hostPort } from '../../kernel/network/connection.ts'
+import { prose, type Prose } from '../../text/marked-text.ts'
 import type { Backend } from './backends.ts'
 import { proxyCause } from './proxy-causes.ts'
 import type { Hop, RequestTrace } from './request-trace.ts'
@@ -17,7 +18,7 @@ export type Ending =
 export interface Diagnosis {
   readonly cause: TrafficCause
   /** If `after` is set, the message is `reason`, then the nodes whose kube-proxy chose the pod, then `after`. */
-  readonly reason: string
+  readonly reason: Prose
   readonly after?: string
   readonly chosenOn?: string
   /** Only how to avoid a loss while pods come and go. A lasting fault gets its fix from Problems. */
@@ -167,10 +168,10 @@ function podFailure(hop: Hop, pod: Backend, port: number, proxy: string | undefi
         pod,
       }
     case 'no-ports':
-      return { cause: 'not-listening', reason: `sent to ${listenerText(condition, name, port)}`, pod }
+      return { cause: 'not-listening', reason: prose`sent to ${listenerText(condition, name, port)}`, pod }
     case 'other-ports':
     case 'other-address':
-      return { cause: 'wrong-port', reason: `sent to ${listenerText(condition, name, port)}`, pod }
+      return { cause: 'wrong-port', reason: prose`sent to ${listenerText(condition, name, port)}`, pod }
     default:
       return undefined
   }
@@ -228,7 +229,9 @@ function dnsFailure(hop: Hop | undefined, message: string, answered: boolean, aw
   const server = hop?.backend?.name ?? 'the name server'
   return {
     cause: 'dns',
-    reason: found ? `${start} ${found.reason}${found.chosenOn ?? ''}` : `the DNS query got no answer from ${server}`,
+    reason: found
+      ? prose`${start} ${found.reason}${found.chosenOn ?? ''}`
+      : `the DNS query got no answer from ${server}`,
     fix: found && found.cause === 'node-down' && hop?.isSpread ? found.fix : undefined,
     pod: hop?.backend,
     nodes: (found && found.nodes) || [],

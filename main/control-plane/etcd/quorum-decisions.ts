@@ -1,6 +1,6 @@
 import type { ObjectKey } from '../../../preload/contract/topics/records.ts'
 import type { Process } from '../../kernel/machine.ts'
-import { code } from '../../text/marked-text.ts'
+import { code, prose } from '../../text/marked-text.ts'
 import type { Member } from './client.ts'
 import type { SnapshotMetadata } from './raft/messages.ts'
 import type { Raft } from './raft/raft.ts'
@@ -41,8 +41,8 @@ export class QuorumDecisions {
     this.#emit({
       type: 'elected',
       // A candidate wins at the vote that makes a majority.
-      saw: `${former ? `the member on ${code(former.name)} no longer leads` : 'there is no leader'}, and ${code(this.#process.machine.name)} has ${(voters.length >> 1) + 1} of ${voters.length} votes, which is a majority (quorum)`,
-      action: `makes the member on ${code(this.#process.machine.name)} its leader for term ${term}`,
+      saw: prose`${former ? prose`the member on ${code(former.name)} no longer leads` : 'there is no leader'}, and ${code(this.#process.machine.name)} has ${(voters.length >> 1) + 1} of ${voters.length} votes, which is a majority (quorum)`,
+      action: prose`makes the member on ${code(this.#process.machine.name)} its leader for term ${term}`,
       others: former ? [nodeKey(former)] : [],
     })
   }
@@ -65,7 +65,7 @@ export class QuorumDecisions {
       type: 'elected',
       saw: `at least ${(voters.length >> 1) + 1} of the ${voters.length} etcd members can reach each other again, which is a majority (quorum)`,
       label: 'has a quorum again',
-      action: `elects ${leader ? `the member on ${code(leader.name)} as its` : 'a'} leader and accepts writes again`,
+      action: prose`elects ${leader ? prose`the member on ${code(leader.name)} as its` : 'a'} leader and accepts writes again`,
       // The election belongs to the story that brought one of these members back.
       others: this.#absent,
     })
@@ -80,7 +80,7 @@ export class QuorumDecisions {
     if (!lost || active * 2 <= voters.length) return
     this.#emit({
       type: 'keeps',
-      saw: `the member on ${code(lost.name)} does not answer, but ${active} of ${voters.length} members are still a majority (quorum)`,
+      saw: prose`the member on ${code(lost.name)} does not answer, but ${active} of ${voters.length} members are still a majority (quorum)`,
       label: 'keeps its quorum',
       action: 'keeps accepting writes',
       others: [nodeKey(lost)],
@@ -96,7 +96,7 @@ export class QuorumDecisions {
     this.#absent = absent
     this.#emit({
       type: 'waits',
-      saw: `the member on ${code(this.#process.machine.name)} reaches only ${votes.size} of ${voters.length} members, including itself, which is not a majority (quorum)`,
+      saw: prose`the member on ${code(this.#process.machine.name)} reaches only ${votes.size} of ${voters.length} members, including itself, which is not a majority (quorum)`,
       label: 'has no quorum',
       action:
         'has no leader there, and accepts no writes until a majority is back. Until then, its API servers fail requests, so nothing is scheduled or repaired. The kubelets keep their containers running',

@@ -6,6 +6,7 @@ import type {
   Ranking,
 } from '../../../preload/contract/topics/scheduler.ts'
 import { rejectedNodes } from '../../api/machinery/node-fit.ts'
+import type { Prose } from '../../text/marked-text.ts'
 import type { Selection } from './cycle.ts'
 import type { Status } from './framework/status.ts'
 import { computeOf } from './node-loads.ts'
@@ -26,8 +27,8 @@ export interface AttemptFacts {
   readonly nominatedNode: string
   readonly explained?: readonly NodeExplanation[]
   readonly ranking?: Ranking | undefined
-  readonly rules?: string | undefined
-  readonly keptOff?: string | undefined
+  readonly rules?: Prose | undefined
+  readonly keptOff?: Prose | undefined
   readonly preemption?: readonly PreemptionTrial[] | undefined
 }
 

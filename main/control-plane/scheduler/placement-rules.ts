@@ -5,7 +5,7 @@ import { matchesNodeSelectorTerm } from '../../api/machinery/node-selector.ts'
 import { controllerOf } from '../../api/machinery/object.ts'
 import { proseList } from '../../api/machinery/prose-list.ts'
 import { taintText, untoleratedTaint } from '../../api/machinery/taints.ts'
-import { code } from '../../text/marked-text.ts'
+import { code, joined, prose, type Prose } from '../../text/marked-text.ts'
 import type { Selection } from './cycle.ts'
 import { filterRejections } from './framework/diagnosis.ts'
 import type { NodeInfo } from './framework/node-info.ts'
@@ -16,21 +16,21 @@ import { domainText } from './plugins/contrast.ts'
 const obstaclesMax = 2
 
 /** What the pod prefers, by score plugin. `worse` are the nodes that the plugin ranks below the chosen one. */
-const preferences: Readonly<Record<string, (pod: Pod, chosen: Node, worse: readonly Node[]) => string[]>> = {
+const preferences: Readonly<Record<string, (pod: Pod, chosen: Node, worse: readonly Node[]) => Prose[]>> = {
   NodeAffinity: ({ spec }, chosen) =>
     (spec?.affinity?.nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [])
       .filter(({ preference }) => matchesNodeSelectorTerm(preference, chosen))
       .flatMap(({ preference }) => preference.matchExpressions ?? [])
       .map(
         ({ key, operator, values }) =>
-          `a node that matches ${code(values ? `${key} ${operator} (${values.join(', ')})` : `${key} ${operator}`)} (node affinity)`,
+          prose`a node that matches ${code(values ? `${key} ${operator} (${values.join(', ')})` : `${key} ${operator}`)} (node affinity)`,
       ),
   InterPodAffinity({ spec }) {
     const { podAffinity, podAntiAffinity } = spec?.affinity ?? {}
-    const texts = (having: string, rule: string, terms: readonly WeightedPodAffinityTerm[] = []): string[] =>
+    const texts = (having: string, rule: string, terms: readonly WeightedPodAffinityTerm[] = []): Prose[] =>
       terms.map(
         ({ podAffinityTerm: { topologyKey, labelSelector } }) =>
-          `a ${domainText(topologyKey)} ${having} pods labelled ${code(formatLabelSelector(labelSelector))} (${rule})`,
+          prose`a ${domainText(topologyKey)} ${having} pods labelled ${code(formatLabelSelector(labelSelector))} (${rule})`,
       )
     return [
       ...texts('with', 'pod affinity', podAffinity?.preferredDuringSchedulingIgnoredDuringExecution),
@@ -44,42 +44,42 @@ const preferences: Readonly<Record<string, (pod: Pod, chosen: Node, worse: reado
   TaintToleration: ({ spec }, _, worse) =>
     worse
       .flatMap((node) => untoleratedTaint(node.spec?.taints, spec?.tolerations, ['PreferNoSchedule']) ?? [])
-      .map((taint) => `a node without the taint ${code(taintText(taint))}`),
+      .map((taint) => prose`a node without the taint ${code(taintText(taint))}`),
 }
 
 /** The filters' part of `placementRules`. */
-export function ruledOut(info: PodInfo, { nodeToStatus, state }: Selection, nodeOf: NodeOf): string | undefined {
+export function ruledOut(info: PodInfo, { nodeToStatus, state }: Selection, nodeOf: NodeOf): Prose | undefined {
   const isUsual = (node: NodeInfo | undefined): boolean => !node || isKeptOffControlPlane(info, node)
   const byNode = new Map([...nodeToStatus.byNode].filter(([name]) => !isUsual(nodeOf(name))))
   if (byNode.size === 0) return undefined
   const rejections = filterRejections({ ...nodeToStatus, byNode }, 0)
   const obstacles = rejections.slice(0, obstaclesMax).map((each) => {
     const nodes = (each.nodes ?? []).flatMap((name) => nodeOf(name) ?? [])
-    return `${nodesText(each, 'or')}, because ${obstacleText(info, state, each, nodes)}`
+    return prose`${nodesText(each, 'or')}, because ${obstacleText(info, state, each, nodes)}`
   })
-  return `cannot be placed on ${obstacles.join('. It cannot be placed on ')}`
+  return prose`cannot be placed on ${joined(obstacles, '. It cannot be placed on ')}`
 }
 
-function preferred({ pod }: PodInfo, { node, feasible, scores }: Selection, chosen: Node): string | undefined {
+function preferred({ pod }: PodInfo, { node, feasible, scores }: Selection, chosen: Node): Prose | undefined {
   const at = feasible.findIndex(({ name }) => name === node)
   const wishes = scores.flatMap(({ plugin, normalized }) => {
     const worse = feasible.filter((_, index) => normalized[index]! < normalized[at]!).map((each) => each.node)
     return (worse.length > 0 && preferences[plugin]?.(pod, chosen, worse)) || []
   })
   if (wishes.length === 0) return undefined
-  return `prefers ${proseList([...new Set(wishes)], obstaclesMax)}, which raises the score of ${code(node)}`
+  return prose`prefers ${proseList([...new Set(wishes)], obstaclesMax)}, which raises the score of ${code(node)}`
 }
 
 /** The chosen node passed the filters, so the pod tolerates each of these. */
-function tolerated({ metadata, spec }: Node): string | undefined {
+function tolerated({ metadata, spec }: Node): Prose | undefined {
   const taints = spec?.taints?.filter(({ effect }) => effect !== 'PreferNoSchedule').map(taintText)
   return taints?.length
-    ? `tolerates the taint ${proseList(taints.map(code), obstaclesMax)} on ${code(metadata.name)}`
+    ? prose`tolerates the taint ${proseList(taints.map(code), obstaclesMax)} on ${code(metadata.name)}`
     : undefined
 }
 
 /** Words the rules as marked text that follows the pod's name. Undefined for an ordinary pod, which has to be cheap. */
-export function placementRules(info: PodInfo, selection: Selection, nodeOf: NodeOf): string | undefined {
+export function placementRules(info: PodInfo, selection: Selection, nodeOf: NodeOf): Prose | undefined {
   const { pod } = info
   const chosen = nodeOf(selection.node)?.node
   // A DaemonSet's controller has chosen the node.
@@ -93,5 +93,5 @@ export function placementRules(info: PodInfo, selection: Selection, nodeOf: Node
     tolerated(chosen),
     mayPrefer ? preferred(info, selection, chosen) : undefined,
   ].filter((each) => each !== undefined)
-  return clauses.length > 0 ? clauses.join('. It ') : undefined
+  return clauses.length > 0 ? joined(clauses, '. It ') : undefined
 }

@@ -8,7 +8,7 @@ import { victimsText } from '../../api/machinery/decision-reason.ts'
 import { shortageText } from '../../api/machinery/device-shortage.ts'
 import { controllerOf } from '../../api/machinery/object.ts'
 import { proseList } from '../../api/machinery/prose-list.ts'
-import { code, literal } from '../../text/marked-text.ts'
+import { code, joined, literal, prose, type Prose } from '../../text/marked-text.ts'
 import type { Selection } from './cycle.ts'
 import type { DeviceSources } from './devices/device-sources.ts'
 import type { NodeInfo } from './framework/node-info.ts'
@@ -32,7 +32,7 @@ export function waitsForGates(pod: Pod): OwnDecision | undefined {
   return {
     type: 'waits',
     object,
-    saw: `Pod ${code(pod.metadata.name)} has the scheduling ${gates.length === 1 ? 'gate' : 'gates'} ${proseList(gates.map(code))}`,
+    saw: prose`Pod ${code(pod.metadata.name)} has the scheduling ${gates.length === 1 ? 'gate' : 'gates'} ${proseList(gates.map(code))}`,
     action: 'does not look for a node until every gate is removed',
     awaits: [object],
   }
@@ -47,8 +47,8 @@ export function waitsForClaim(pod: Pod, { claims }: DeviceSources): OwnDecision 
   return {
     type: 'waits',
     object: objectKeyOf('Pod', pod),
-    saw: `ResourceClaim ${code(missing)} does not exist`,
-    action: `does not look for a node for Pod ${code(name)}`,
+    saw: prose`ResourceClaim ${code(missing)} does not exist`,
+    action: prose`does not look for a node for Pod ${code(name)}`,
     awaits: [objectKey('ResourceClaim', `${namespace}/${missing}`)],
     isFault: true,
   }
@@ -64,7 +64,7 @@ export function waitsForVictims(
   return {
     type: 'waits',
     object: objectKeyOf('Pod', pod),
-    saw: `Pod ${code(pod.metadata.name)} (priority ${priority}) fits on ${code(nominatedNode)} only without ${victimsText({ preemption, nominatedNode }, code) ?? 'pods of lower priority'}`,
+    saw: prose`Pod ${code(pod.metadata.name)} (priority ${priority}) fits on ${code(nominatedNode)} only without ${victimsText({ preemption, nominatedNode }, code) ?? 'pods of lower priority'}`,
     action: 'makes room (preemption), and waits until that room is free',
     others: victims,
     awaits: victims,
@@ -84,7 +84,7 @@ export function waitsForNode(
   const waits = {
     type: 'waits',
     object: objectKeyOf('Pod', pod),
-    action: `leaves Pod ${code(pod.metadata.name)} Pending`,
+    action: prose`leaves Pod ${code(pod.metadata.name)} Pending`,
   } as const
   if (refusal !== '') {
     const isOfClaims = /persistentvolumeclaim/i.test(refusal)
@@ -97,28 +97,29 @@ export function waitsForNode(
     return {
       ...waits,
       saw: isUnbound
-        ? `claim ${claims} of Pod ${code(name)} is not bound to a volume yet`
-        : `Pod ${code(name)} cannot run on any node (${literal(refusal)})`,
+        ? prose`claim ${claims} of Pod ${code(name)} is not bound to a volume yet`
+        : prose`Pod ${code(name)} cannot run on any node (${literal(refusal)})`,
       awaits: isOfClaims ? claimKeys(pod) : [],
     }
   }
-  if (rejections.length === 0) return { ...waits, saw: `there is no node for Pod ${code(name)}`, awaits: [anyNode] }
+  if (rejections.length === 0)
+    return { ...waits, saw: prose`there is no node for Pod ${code(name)}`, awaits: [anyNode] }
   const nodesOf = ({ nodes = [] }: FilterRejection): NodeInfo[] => nodes.flatMap((node) => nodeOf(node) ?? [])
   const isUsual = (each: FilterRejection): number =>
     Number(nodesOf(each).every((node) => isKeptOffControlPlane(info, node)))
   const sorted = rejections.toSorted((a, b) => isUsual(a) - isUsual(b))
-  const textOf = (each: FilterRejection): string =>
+  const textOf = (each: FilterRejection): Prose =>
     devices && each.filter === 'DynamicResources' && each.detail === ''
       ? shortageText(devices, pod.metadata.namespace, code)
       : obstacleText(info, state, each, nodesOf(each))
   const obstacles = sorted.slice(0, obstaclesMax).map((each) => ({ nodes: nodesText(each), clause: textOf(each) }))
   const mayPreempt = pod.spec?.preemptionPolicy !== 'Never'
   const hasMore = sorted.length > obstaclesMax
-  const causes = obstacles.map(({ nodes, clause }) => `On ${nodes}, ${clause}`)
+  const causes = obstacles.map(({ nodes, clause }) => prose`On ${nodes}, ${clause}`)
   const blockers = sorted.flatMap((each) => blockersOf(info, each, nodesOf(each)))
   return {
     ...waits,
-    saw: [`no node fits Pod ${code(name)}`, ...causes, ...(mayPreempt ? [] : [noPreemption])].join('. '),
+    saw: joined([prose`no node fits Pod ${code(name)}`, ...causes, ...(mayPreempt ? [] : [noPreemption])], '. '),
     values: { type: 'no-node-fits', pod: name, obstacles, hasMore, mayPreempt },
     awaits: [...new Set([...deviceBlockers(devices), anyNode, ...blockers])].slice(0, blockersMax),
     isFault: !rejections.flatMap(nodesOf).some(isStarting),

@@ -1,6 +1,7 @@
 /** What the Application picture draws. Plain data, so that a worker can lay it out. */
 import type { ShownFinding } from '../../../preload/contract/finding.ts'
 import type { HealthMark } from '../../api/kinds/kind.ts'
+import type { Prose } from '../../text/marked-text.ts'
 import type { ObjectReference } from '../objects/object.ts'
 
 export const outsideId = 'outside'
@@ -81,7 +82,7 @@ export interface CallStop {
   /** A few words for the line, such as `dropped by default-deny`. Undefined while diagnoses are hidden. */
   readonly label: string | undefined
   /** The judge's sentence, with code in backticks. Undefined while diagnoses are hidden. */
-  readonly reason: string | undefined
+  readonly reason: Prose | undefined
   readonly culprit: ObjectReference | undefined
   /** Absent for a call that only would fail, and if only its last attempt is known. */
   readonly finding?: ShownFinding

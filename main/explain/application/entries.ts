@@ -1,5 +1,6 @@
 /** How requests get in: Ingresses, Gateways, load balancers, node ports and host ports. */
 import { nameKind } from '../../api/machinery/internet.ts'
+import { prose } from '../../text/marked-text.ts'
 import { code } from '../diagnosis/diagnosis.ts'
 import { missingBackendPort } from '../diagnosis/forecast.ts'
 import { lookUpName } from '../diagnosis/judges/name.ts'
@@ -90,7 +91,7 @@ function refusalBy(gateway: string, route: ApiObject): CallStop | undefined {
   const isRefused = ({ conditions }: Parent): boolean =>
     listOf(conditions).some(({ type, status }) => type === 'Accepted' && status === 'False')
   if (parents.length === 0 || !parents.every(isRefused)) return undefined
-  const reason = `Gateway ${code(gateway)} does not accept ${route.kind} ${code(route.metadata.name)}.`
+  const reason = prose`Gateway ${code(gateway)} does not accept ${route.kind} ${code(route.metadata.name)}.`
   return { at: 'caller', label: 'route not accepted', reason, culprit: referenceTo(route) }
 }
 

@@ -2,6 +2,7 @@
 import type { ServicePort } from '../../api/generated/types.ts'
 import { isHeadless } from '../../api/kinds/discovery/service-endpoints.ts'
 import { containersOf, isPodReady, isPodTerminal, targetPortOf } from '../../api/machinery/pod.ts'
+import { prose, type Prose } from '../../text/marked-text.ts'
 import { code, type Diagnosis } from '../diagnosis/diagnosis.ts'
 import { findingsOf, type Findings } from '../diagnosis/findings.ts'
 import { CallForecast, type Forecast } from '../diagnosis/forecast.ts'
@@ -133,7 +134,7 @@ export class CallJudge {
     return stops.every(Boolean) ? stops[0] : undefined
   }
 
-  #nameStop(from: string, who: string, { name, namespace }: ObjectReference): CallStop | undefined {
+  #nameStop(from: string, who: Prose, { name, namespace }: ObjectReference): CallStop | undefined {
     if (!this.#snapshot.lacks('Service', name, namespace)) return undefined
     const own = from.slice(0, from.indexOf('/'))
     const host = namespace === own ? name : `${name}.${namespace}.svc`
@@ -162,14 +163,14 @@ export class CallJudge {
     if (pods.length === 0 ? behind.some((each) => desiredOf(each) !== 0) : pods.some(isPodReady)) return undefined
     const label = pods.length > 0 ? 'no ready endpoints' : 'no endpoints'
     if (finding && !isOfPort) return stopFor(finding, 'server', label, snapshot)
-    return { at: 'server', label, reason: `${titleOf(service)} has ${label}.`, culprit: behind[0]?.reference }
+    return { at: 'server', label, reason: prose`${titleOf(service)} has ${label}.`, culprit: behind[0]?.reference }
   }
 
   /** An entry's calls come from its proxies. Where the client is not known, only what drops every client counts. */
   #dropFrom(
     from: string,
     client: Pod | undefined,
-    who: string,
+    who: Prose,
     server: Pod | undefined,
     port: number,
     protocol: string,
@@ -179,14 +180,14 @@ export class CallJudge {
     if (client) return this.#drop(client, who, server, port, protocol, dialed)
     if (!server) return undefined
     const proxies = proxiesOf(from, this.#snapshot)
-    const stops = proxies.map((proxy) => this.#drop(proxy, `the proxy of ${who}`, server, port, protocol, dialed))
+    const stops = proxies.map((proxy) => this.#drop(proxy, prose`the proxy of ${who}`, server, port, protocol, dialed))
     if (stops.length > 0) return stops.every(Boolean) ? stops[0] : undefined
     return dropped(this.#forecast.dropOfEveryClient(server, port, protocol))
   }
 
   #drop(
     pod: Pod,
-    who: string,
+    who: Prose,
     server: Pod | undefined,
     port: number,
     protocol: string,

@@ -1,4 +1,5 @@
 /** Which calls a draft allows. */
+import { joined, prose, type Prose } from '../../text/marked-text.ts'
 import { code } from '../diagnosis/diagnosis.ts'
 import { nameIn, type Application, type Call } from './application.ts'
 import { liveTrafficRoute } from './seen.ts'
@@ -9,15 +10,15 @@ export const hasDeniedPort = ({ ports }: Call): boolean => ports.some(({ isDenie
 export function callsToAllow(
   { calls: all, hidden = [] }: Application,
   namespaces: readonly string[],
-): { readonly calls: readonly Call[]; readonly notes: readonly string[] } {
+): { readonly calls: readonly Call[]; readonly notes: readonly Prose[] } {
   // Live traffic's clients have no label to select, and are no reason to let the outside in.
   const drawn = all.filter(({ routes }) => routes.length !== 1 || routes[0] !== liveTrafficRoute)
   const wanted = drawn.filter(({ correction }) => correction !== 'left-out')
-  const note = (start: string, calls: readonly Call[], suffix = (_: Call): string => ''): string[] => {
+  const note = (start: string, calls: readonly Call[], suffix = (_: Call): string => ''): Prose[] => {
     const names = calls
       .filter(({ from, to }) => namespaces.some((name) => from.startsWith(`${name}/`) || to.startsWith(`${name}/`)))
-      .map((call) => `${code(nameIn(call.from))} to ${code(nameIn(call.to))}${suffix(call)}`)
-    return names.length > 0 ? [`${start}: ${names.join(', ')}.`] : []
+      .map((call) => prose`${code(nameIn(call.from))} to ${code(nameIn(call.to))}${suffix(call)}`)
+    return names.length > 0 ? [prose`${start}: ${joined(names, ', ')}.`] : []
   }
   const deniedPorts = ({ ports }: Call): string => {
     const numbers = ports.flatMap(({ port, isDenied }) => (isDenied && port) || [])

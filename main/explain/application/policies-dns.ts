@@ -2,6 +2,7 @@
 import type { Pod } from '../../api/generated/types.ts'
 import { isLoopback } from '../../api/machinery/ip.ts'
 import { isPodTerminal } from '../../api/machinery/pod.ts'
+import { joined, prose, type Prose } from '../../text/marked-text.ts'
 import { code } from '../diagnosis/diagnosis.ts'
 import type { Snapshot, Stored } from '../diagnosis/snapshot.ts'
 import { clusterDns, dnsPort, dnsPortsOf, resolversOf } from './dns.ts'
@@ -10,7 +11,7 @@ import { numbered, unique, type Ports, type Rule } from './policies-rule.ts'
 
 export interface DnsRules {
   readonly rules: readonly Rule[]
-  readonly note: string | undefined
+  readonly note: Prose | undefined
 }
 
 const openShiftPort = 5353
@@ -56,7 +57,10 @@ export function clusterDnsRules(snapshot: Snapshot): DnsRules {
   const addresses = services.flatMap(({ spec }) => spec?.clusterIPs ?? spec?.clusterIP ?? []).map(addressBlock)
   return {
     rules: [...rules, { peers: [...addresses, { ipBlock: { cidr: linkLocalRange } }], ports: onBoth(dnsPort) }],
-    note: `DNS may go to Service ${services.map(({ metadata }) => code(metadata.name)).join(', ')} and to link-local resolvers, such as GKE’s Cloud DNS. If a pod’s ${code('/etc/resolv.conf')} names another, add it.`,
+    note: prose`DNS may go to Service ${joined(
+      services.map(({ metadata }) => code(metadata.name)),
+      ', ',
+    )} and to link-local resolvers, such as GKE’s Cloud DNS. If a pod’s ${code('/etc/resolv.conf')} names another, add it.`,
   }
 }
 
@@ -71,6 +75,6 @@ export function ownDnsRules(name: string, pods: readonly Pod[]): DnsRules {
   const why = usesNode ? 'uses its node’s resolvers, which are' : 'runs its own resolver, whose upstreams are'
   return {
     rules: [{ peers: [], ports }],
-    note: `${code(name)} ${why} not known, so it may reach port ${dnsPort} anywhere.`,
+    note: prose`${code(name)} ${why} not known, so it may reach port ${dnsPort} anywhere.`,
   }
 }

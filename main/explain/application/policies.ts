@@ -4,6 +4,7 @@ import { isHeadless } from '../../api/kinds/discovery/service-endpoints.ts'
 import { parseIp } from '../../api/machinery/ip.ts'
 import { isPodTerminal } from '../../api/machinery/pod.ts'
 import { workloadKey } from '../../api/machinery/workloads.ts'
+import { joined, prose, type Prose } from '../../text/marked-text.ts'
 import { code } from '../diagnosis/diagnosis.ts'
 import type { KindName, Snapshot, Stored } from '../diagnosis/snapshot.ts'
 import { groupBy } from '../objects/group-by.ts'
@@ -89,7 +90,7 @@ class Drafter {
   /** Of each workload that gets a policy. */
   readonly #rules = new Map<Workload, Record<Direction, Rule[]>>()
   readonly #selectors = new Map<Workload, LabelSelector>()
-  readonly #notes: Set<string>
+  readonly #notes: Set<Prose>
   readonly #isCilium: boolean
 
   constructor(application: Application, snapshot: Snapshot, namespaces: readonly string[]) {
@@ -136,7 +137,7 @@ class Drafter {
     if (![caller, server].some((end) => end && this.#rules.has(end))) return
     if (to.type === 'service')
       return void this.#notes.add(
-        `No workload is behind Service ${code(to.name)}, so the call from ${code(from.name)} gets no rule.`,
+        prose`No workload is behind Service ${code(to.name)}, so the call from ${code(from.name)} gets no rule.`,
       )
     // A proxy's ports differ from those of its Service, and may change with its routes.
     const ports = to.type === 'entry' ? [] : this.#portsOf(from, to, dialed)
@@ -158,12 +159,15 @@ class Drafter {
     const hasAddresses = peers.some(({ ipBlock }) => ipBlock) || (direction === 'egress' && peers.length === 0)
     const ports = hasAddresses ? numbered(given, server ? shapesOf(server) : []) : given
     if (ports.length > 0 || given.length === 0) this.#rules.get(workload)?.[direction].push({ peers, ports })
-    else this.#notes.add(`${code(server?.name)} has no port named ${code(given[0]!.port)}, so calls to it get no rule.`)
+    else
+      this.#notes.add(
+        prose`${code(server?.name)} has no port named ${code(given[0]!.port)}, so calls to it get no rule.`,
+      )
   }
 
   /** A policy sees a connection after the Service has translated its port. Undefined if no port leads to a pod. */
   #portsOf(from: Card, to: Card, dialed: readonly CallPort[]): Ports | undefined {
-    const call = `the call from ${code(from.name)} to ${code(to.name)}`
+    const call = prose`the call from ${code(from.name)} to ${code(to.name)}`
     const lists = dialed.map(({ service: reference, port, protocol }): Ports | 'all' => {
       const service = reference && this.#snapshot.get('Service', reference.name, reference.namespace)
       const own = service?.spec?.ports ?? []
@@ -175,11 +179,13 @@ class Drafter {
         (each) => port === undefined || (each.port === port && (each.protocol ?? 'TCP') === protocol),
       )
       if (used.length === 0)
-        this.#notes.add(`Service ${code(reference?.name)} has no port ${code(port)}, so ${call} gets no rule for it.`)
+        this.#notes.add(
+          prose`Service ${code(reference?.name)} has no port ${code(port)}, so ${call} gets no rule for it.`,
+        )
       return used.map((each) => ({ port: each.targetPort ?? each.port, protocol: each.protocol ?? 'TCP' }))
     })
     if (lists.length === 0 || lists.includes('all')) {
-      this.#notes.add(`Nothing names the port of ${call}, so every port is allowed.`)
+      this.#notes.add(prose`Nothing names the port of ${call}, so every port is allowed.`)
       return []
     }
     const ports = unique(lists.flatMap((list) => (list === 'all' ? [] : list)))
@@ -201,7 +207,7 @@ class Drafter {
     if (card.type === 'external') {
       if (parseIp(card.name)) return [addressBlock(card.name)]
       this.#notes.add(
-        `A policy cannot name a host, so the callers of ${code(card.name)} may reach every public address. If the host has a private address, add that.`,
+        prose`A policy cannot name a host, so the callers of ${code(card.name)} may reach every public address. If the host has a private address, add that.`,
       )
       return [{ ipBlock: { cidr: '0.0.0.0/0', except: privateRanges } }]
     }
@@ -221,10 +227,11 @@ class Drafter {
     // A cloud's controller, which has no pods to find, may take an Ingress without a class too.
     const proxies = seen.length > 0 || (ingress && !className) ? seen : proxiesOf(entry.id, snapshot)
     if (proxies.length === 0) {
-      const owner = className ? `ingress class ${code(className)}` : code(entry.name)
-      const why = ingress && !className ? `Ingress ${owner} has no class` : `No proxy pods of ${owner} were found`
+      const owner = className ? prose`ingress class ${code(className)}` : code(entry.name)
+      const why =
+        ingress && !className ? prose`Ingress ${owner} has no class` : prose`No proxy pods of ${owner} were found`
       this.#notes.add(
-        `${why}, so its backends’ ports are open to all. Narrow those rules to its load balancer or controller. If the controller runs in these namespaces, allow its egress.`,
+        prose`${why}, so its backends’ ports are open to all. Narrow those rules to its load balancer or controller. If the controller runs in these namespaces, allow its egress.`,
       )
       return []
     }
@@ -242,20 +249,20 @@ class Drafter {
     const ipBlock = code('ipBlock')
     if (!this.#isCilium && addresses.length > 0) {
       this.#notes.add(
-        `Rules name nodes by today’s addresses. On Cilium an ${ipBlock} matches no node by default, and an overlay network may give a node’s calls another address. There, remove those rules’ peers.`,
+        prose`Rules name nodes by today’s addresses. On Cilium an ${ipBlock} matches no node by default, and an overlay network may give a node’s calls another address. There, remove those rules’ peers.`,
       )
       return addresses.map(addressBlock)
     }
     this.#notes.add(
       this.#isCilium
-        ? `On Cilium an ${ipBlock} matches no node by default, so rules for nodes, the API server and calls from outside name no peer, and open their ports to all.`
+        ? prose`On Cilium an ${ipBlock} matches no node by default, so rules for nodes, the API server and calls from outside name no peer, and open their ports to all.`
         : 'The nodes’ addresses are not known, so rules for the host network name no peer, and open their ports to all.',
     )
     return []
   }
 
   #noteHost({ name }: Workload): void {
-    this.#notes.add(`${code(name)} uses the host network, where no policy restricts it.`)
+    this.#notes.add(prose`${code(name)} uses the host network, where no policy restricts it.`)
   }
 
   #hostPeers(workload: Workload): Peers {
@@ -275,9 +282,9 @@ class Drafter {
       const { selector, alike } = selectorFor(workload, rivals)
       const name = code(workload.name)
       if (alike.length > 0)
-        this.#notes.add(`No label tells ${name} from ${alike.map(code).join(', ')}, so they share its rules.`)
+        this.#notes.add(prose`No label tells ${name} from ${joined(alike.map(code), ', ')}, so they share its rules.`)
       else if (!selector.matchLabels)
-        this.#notes.add(`The pods of ${name} have no label of their own, so a new pod may share their rules.`)
+        this.#notes.add(prose`The pods of ${name} have no label of their own, so a new pod may share their rules.`)
       this.#selectors.set(workload, selector)
     }
     return this.#selectors.get(workload)!
@@ -341,7 +348,12 @@ class Drafter {
     if (clients.length > 0) {
       const { addresses, ports } = apiServerEndpoints(snapshot)
       const where = addresses.length > 0 ? '' : ', whose address is not known, so its port is open to all'
-      this.#notes.add(`${clients.map(({ name }) => code(name)).join(', ')} may call the API server${where}.`)
+      this.#notes.add(
+        prose`${joined(
+          clients.map(({ name }) => code(name)),
+          ', ',
+        )} may call the API server${where}.`,
+      )
       const peers = addresses.length > 0 ? this.#nodePeers(addresses) : []
       for (const client of clients) this.#allow(client, 'egress', { peers, ports })
     }
@@ -353,7 +365,7 @@ class Drafter {
         if (!own) continue
         this.#allow(workload, 'ingress', { peers: [], ports: own })
         this.#notes.add(
-          `${code(workload.name)} serves an admission webhook. A policy cannot name the API server, so that port is open to all.`,
+          prose`${code(workload.name)} serves an admission webhook. A policy cannot name the API server, so that port is open to all.`,
         )
       }
   }
@@ -390,7 +402,9 @@ class Drafter {
       const [name, podSelector] = [key.slice(key.lastIndexOf('/') + 1), addonSelector(pod!)]
       if (Object.keys(podSelector.matchLabels ?? {}).length === 0) continue
       allowing.push(policy(name, { podSelector, policyTypes: both, ingress: [{}], egress: [{}] }))
-      this.#notes.add(`${code(name)} is a proxy or an add-on, whose own calls are not drawn, so it is not restricted.`)
+      this.#notes.add(
+        prose`${code(name)} is a proxy or an add-on, whose own calls are not drawn, so it is not restricted.`,
+      )
     }
     // Those that isolate every pod come last, after the rules that allow its calls.
     return [...allowing.slice(1), allowing[0]!, deny]

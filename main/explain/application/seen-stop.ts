@@ -1,6 +1,7 @@
 import type { SeenCause, SeenFailure } from '../../../preload/contract/evidence.ts'
 import { obstacleTexts } from '../../../preload/contract/network-wording.ts'
 import { nameKind } from '../../api/machinery/internet.ts'
+import { joined, prose, type Prose } from '../../text/marked-text.ts'
 import { code, type Diagnosis } from '../diagnosis/diagnosis.ts'
 import type { Findings } from '../diagnosis/findings.ts'
 import { maskOf } from '../diagnosis/secret-masking.ts'
@@ -12,7 +13,7 @@ import type { PlacedCall } from './seen-cards.ts'
 
 interface Words {
   readonly label: string
-  readonly reason: string
+  readonly reason: Prose
   readonly culprit?: ObjectReference | undefined
 }
 
@@ -66,13 +67,13 @@ function wordsOf(cause: SeenCause, { to }: PlacedCall): Words {
       const [namespace = '', pod] = obstacle.pod.split('/')
       return {
         label: `dropped by ${others.length > 0 ? `${others.length + 1} policies` : name}`,
-        reason: `The last call was dropped: no ${obstacle.direction} rule of ${obstacle.policies.map(code).join(' or ')} allowed it for pod ${code(pod)}.`,
+        reason: prose`The last call was dropped: no ${obstacle.direction} rule of ${joined(obstacle.policies.map(code), ' or ')} allowed it for pod ${code(pod)}.`,
         culprit: { group: 'networking.k8s.io', kind: 'NetworkPolicy', namespace, name },
       }
     }
     case 'name':
       if (to.type === 'external' || (cause.alias && nameKind(cause.alias) === 'public')) return noInternet
-      return { label: 'name not found', reason: `The last lookup of ${code(cause.name)} got ${cause.status}.` }
+      return { label: 'name not found', reason: prose`The last lookup of ${code(cause.name)} got ${cause.status}.` }
     case 'no-dns':
       return { label: 'no answer from DNS', reason: 'No name server answered the last lookup.' }
     case 'no-internet':
@@ -85,16 +86,19 @@ function wordsOf(cause: SeenCause, { to }: PlacedCall): Words {
       if (typeof cause.outcome !== 'number') return { label: 'TLS fails', reason: 'The last TLS handshake failed.' }
       return {
         label: `HTTP ${cause.outcome}`,
-        reason: `${code(to.name)} answered with status ${code(cause.outcome)}${cause.path && ` for ${code(cause.path)}`}.`,
+        reason: prose`${code(to.name)} answered with status ${code(cause.outcome)}${cause.path && prose` for ${code(cause.path)}`}.`,
       }
     case 'login':
       if (cause.reason === 'not-http')
-        return { label: 'wrong protocol', reason: `${code(to.name)} speaks HTTP, and could not read the last call.` }
-      return { label: 'login refused', reason: `${code(to.name)} refused the last login.` }
+        return {
+          label: 'wrong protocol',
+          reason: prose`${code(to.name)} speaks HTTP, and could not read the last call.`,
+        }
+      return { label: 'login refused', reason: prose`${code(to.name)} refused the last login.` }
     case 'proxy':
       return {
         label: `HTTP ${cause.status}`,
-        reason: `The client got status ${code(cause.status)}${cause.text && ` from the proxy: ${cause.text}`}.`,
+        reason: prose`The client got status ${code(cause.status)}${cause.text && ` from the proxy: ${cause.text}`}.`,
       }
   }
 }

@@ -7,31 +7,31 @@ import type {
   Undo,
   UserChange,
 } from '../../../preload/contract/bisect.ts'
-import { code } from '../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../text/marked-text.ts'
 import { counted } from '../../text/number.ts'
 import { clockText } from '../../text/time.ts'
 
 export interface BisectText {
   readonly verdict: string
   /** Whole sentences. Backticks mark commands. */
-  readonly detail: string
+  readonly detail: Prose
 }
 
-export const named = ({ title, time }: UserChange): string => `${code(title)} at ${clockText(time)}`
+export const named = ({ title, time }: UserChange): Prose => prose`${code(title)} at ${clockText(time)}`
 
-function foundText(change: UserChange, other: OtherChange | undefined): string {
+function foundText(change: UserChange, other: OtherChange | undefined): Prose {
   const undo = 'Undoing only that change ends the problem.'
   switch (other?.role) {
     case undefined:
-      return `It stopped working after ${named(change)}. ${undo}`
+      return prose`It stopped working after ${named(change)}. ${undo}`
     case 'exposed':
-      return `The cause is ${named(change)}. ${undo} The problem appeared only after ${named(other)}.`
+      return prose`The cause is ${named(change)}. ${undo} The problem appeared only after ${named(other)}.`
     case 'created':
-      return `The cause is ${named(change)}. ${undo} The object that fails was created later, by ${named(other)}, and has never worked.`
+      return prose`The cause is ${named(change)}. ${undo} The object that fails was created later, by ${named(other)}, and has never worked.`
     case 'together':
-      return `Two changes cause it together: ${named(change)} and ${named(other)}. Undoing either change ends the problem.`
+      return prose`Two changes cause it together: ${named(change)} and ${named(other)}. Undoing either change ends the problem.`
     case 'also':
-      return `It stopped working after ${named(change)}, and ${named(other)} breaks it too. Undoing both changes ends the problem.`
+      return prose`It stopped working after ${named(change)}, and ${named(other)} breaks it too. Undoing both changes ends the problem.`
   }
 }
 
@@ -56,7 +56,7 @@ export function progressText({ state, experiments, changes }: BisectProgress): B
 export function bisectText(result: BisectResult): BisectText {
   if (result.state === 'refused') return { verdict: 'Orrery cannot search for the change', detail: result.message }
   const tried = `${counted(result.experiments, 'experiment')} on ${counted(result.changes, 'change')}`
-  const withCounts = (verdict: string, detail: string): BisectText => ({
+  const withCounts = (verdict: string, detail: Prose): BisectText => ({
     verdict: result.changes > 0 ? `${verdict} (${tried})` : verdict,
     detail,
   })
@@ -68,13 +68,13 @@ export function bisectText(result: BisectResult): BisectText {
       const doubt = 'No undo that Orrery tried ended the problem, so that change may not be the cause.'
       return withCounts(
         'Found when it broke',
-        `It works before ${named(result.change)}, and fails after it. ${doubt}${repair}`,
+        prose`It works before ${named(result.change)}, and fails after it. ${doubt}${repair}`,
       )
     }
     case 'never-worked':
       return withCounts(
         'It has never worked',
-        `It has failed since ${named(result.change)}. Undoing earlier changes does not help.`,
+        prose`It has failed since ${named(result.change)}. Undoing earlier changes does not help.`,
       )
     case 'older': {
       const { gap, changes } = result

@@ -1,7 +1,7 @@
 /** The short form of a finding, which the window's card and `orrery problems` share. */
 import type { Change, History, ShownFinding, Suspect } from '../../../preload/contract/finding.ts'
 import { code, type Diagnosis, type Finding, type NextStep } from './diagnosis.ts'
-import { firstSentence } from '../../text/marked-text.ts'
+import { firstSentence, prose, type Prose } from '../../text/marked-text.ts'
 import { counted } from '../../text/number.ts'
 import { clockText } from '../../text/time.ts'
 import { referenceTo, sameReference, type ApiObject } from '../objects/object.ts'
@@ -12,7 +12,7 @@ import { lineHasSecrets, offered, type OfferedCommand } from './offered-commands
 export interface Fix {
   /** `undo` and `repair` run unattended, so they can be tried. The user makes an `edit`, and a `check` only reads. */
   readonly type: 'undo' | 'repair' | 'edit' | 'check'
-  readonly purpose: string
+  readonly purpose: Prose
   /** To run in order. */
   readonly commands: readonly OfferedCommand[]
 }
@@ -52,7 +52,7 @@ export function victimsOf({ diagnosis, affected }: Problem): ApiObject[] {
 }
 
 /** Says in one sentence what the fault breaks. Undefined if it is known to break nothing but its subject. */
-export function effectOf(finding: Finding, problem?: Problem): string | undefined {
+export function effectOf(finding: Finding, problem?: Problem): Prose | undefined {
   if (finding.consequence || !problem) return finding.consequence
   // What happens to pods and Services says more than their controllers' replica counts.
   const member =
@@ -63,19 +63,19 @@ export function effectOf(finding: Finding, problem?: Problem): string | undefine
     // Away from its object, the sentence needs the name.
     return member.diagnosis.effect!.replace(
       new RegExp(`^The ${kind.replace(/\W/g, '.')} `, 'i'),
-      () => `${kind} ${code(metadata.name)} `,
+      () => prose`${kind} ${code(metadata.name)} `,
     )
   }
   const victims = victimsOf(problem).filter(({ kind }) => kind !== 'ReplicaSet')
   const [first, ...others] = victims.filter(({ kind }) => kind !== 'Pod')
   if (!first) return victims.length > 0 ? `It affects ${counted(victims.length, 'pod')}.` : undefined
   const rest = counted(victims.length - 1, others.length > 0 ? 'other object' : 'pod')
-  return `It affects ${first.kind} ${code(first.metadata.name)}${victims.length > 1 ? ` and ${rest}` : ''}.`
+  return prose`It affects ${first.kind} ${code(first.metadata.name)}${victims.length > 1 ? ` and ${rest}` : ''}.`
 }
 
 /** Says what the lab lacks, unless the cause already does, and then what Orrery offers. */
-export const remedyText = ({ remedy }: Finding): string | undefined =>
-  remedy && (remedy.lack ? `${remedy.lack} ${remedy.offer}` : remedy.offer)
+export const remedyText = ({ remedy }: Finding): Prose | undefined =>
+  remedy && (remedy.lack ? prose`${remedy.lack} ${remedy.offer}` : remedy.offer)
 
 /** Says whether the subject ever worked. Empty if nothing observed that. */
 export function historyText(history: History): string {
@@ -91,9 +91,9 @@ export function adviceOf({ type, purpose, command: line, hasSecrets = lineHasSec
 }
 
 /** Names what a change was made to, as in "to Deployment `web`" or "of Secret `login`". */
-function objectPhrase({ verb, target }: Change): string {
-  const title = 'kind' in target ? `${target.kind} ${code(target.name)}` : code(target.path)
-  return verb === 'changed' ? `made to ${title}` : `of ${title}`
+function objectPhrase({ verb, target }: Change): Prose {
+  const title = 'kind' in target ? prose`${target.kind} ${code(target.name)}` : code(target.path)
+  return verb === 'changed' ? prose`made to ${title}` : prose`of ${title}`
 }
 
 /** Returns the undo of the change that caused the finding, or else the rule's advice. */
@@ -102,7 +102,7 @@ export function fixOf({ history, next }: Finding): Fix {
   if (!change?.undo) return adviceOf(next)
   return {
     type: 'undo',
-    purpose: `Undo the ${nouns[change.verb]} ${objectPhrase(change)} at ${clockText(change.time)}`,
+    purpose: prose`Undo the ${nouns[change.verb]} ${objectPhrase(change)} at ${clockText(change.time)}`,
     commands: change.undo.map(offered),
   }
 }

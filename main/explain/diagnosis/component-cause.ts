@@ -1,4 +1,5 @@
 import { componentDeclarations, type ComponentName } from '../../../preload/contract/components.ts'
+import { prose } from '../../text/marked-text.ts'
 import type { ApiObject } from '../objects/object.ts'
 import { code, type Diagnosis } from './diagnosis.ts'
 import type { Snapshot } from './snapshot.ts'
@@ -18,7 +19,7 @@ export function causedByComponent(
     problem && {
       ...problem.fault,
       origin,
-      effect: `It depends on ${code(componentDeclarations[component].process)}, which is not working properly.`,
+      effect: prose`It depends on ${code(componentDeclarations[component].process)}, which is not working properly.`,
     }
   )
 }

@@ -1,6 +1,7 @@
 import type { ComponentProblem } from '../../../preload/contract/component-health.ts'
 import type { FailingCall, Overwrite } from '../../../preload/contract/evidence.ts'
 import { workloadKey } from '../../api/machinery/workloads.ts'
+import { prose, type Prose } from '../../text/marked-text.ts'
 import { groupOf, keyOf, referenceTo, type ApiObject, gatewayGroup } from '../objects/object.ts'
 import type { Context, Diagnosis, Finding } from './diagnosis.ts'
 import { createEngine, once, withRefusingRule } from './engine.ts'
@@ -23,9 +24,9 @@ function isGoneIn(snapshot: Snapshot, { call, origin, isUnused, code }: Diagnosi
   return !left || (left.code === 'unexplained' && code !== 'unexplained') || (left.isUnused === true && !isUnused)
 }
 
-function historyKey({ origin, call, cause }: Diagnosis): string {
+function historyKey({ origin, call, cause }: Diagnosis): Prose {
   const subject = origin.kind === 'Pod' ? workloadKey(origin.metadata) : keyOf(referenceTo(origin))
-  return `${call?.id ?? subject} ${cause}`
+  return prose`${call?.id ?? subject} ${cause}`
 }
 
 export interface Diagnoser {

@@ -6,7 +6,7 @@ import type { ApiObject } from '../objects/object.ts'
 import { buildCommand, type Flags } from '../../text/build-command.ts'
 import type { Snapshot, Stored } from './snapshot.ts'
 import { cutShort } from '../../text/cut.ts'
-import { code } from '../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../text/marked-text.ts'
 import type { Assumption } from '../../api/machinery/assumption.ts'
 
 export type { Evidence, Finding, LogSource, NextStep }
@@ -15,7 +15,7 @@ export interface Diagnosis extends Finding {
   /** The object on which the cause was found. The culprit is the first suspect, if there is one. */
   readonly origin: ApiObject
   /** The effect on the diagnosed object, when that object is not the origin. */
-  readonly effect?: string | undefined
+  readonly effect?: Prose | undefined
   /** The effect is that a workload's controller cannot go on, which says more than a count of its replicas. */
   readonly blocksController?: boolean | undefined
   /** From a call's rule: the fault is not the caller's, so it is an error even if only a user's command met it. */
@@ -38,7 +38,7 @@ export interface Context {
 export function causedBy(
   context: Context,
   suspects: readonly (ApiObject | undefined)[],
-  effect: string,
+  effect: Prose,
 ): Diagnosis | undefined {
   const all = suspects.flatMap((suspect) => context.diagnose(suspect) ?? [])
   const root = all.find(({ warning }) => !warning) ?? all[0]
@@ -85,10 +85,10 @@ const messageLengthMax = 200
 export function reportText({
   reason,
   message,
-}: { readonly reason?: string | undefined; readonly message?: string | undefined } = {}): string {
+}: { readonly reason?: string | undefined; readonly message?: string | undefined } = {}): Prose {
   const text = (message ?? '').trim()
   const words = cutShort(text, messageLengthMax)
-  return `${reason ? ` (${code(reason)})` : ''}${words && `: ${code(words)}`}.`
+  return prose`${reason ? prose` (${code(reason)})` : ''}${words && prose`: ${code(words)}`}.`
 }
 
 export function labelText(labels: Readonly<Record<string, unknown>> | undefined): string {
@@ -107,13 +107,13 @@ const stepTypes = {
   scale: 'repair',
 } as const
 
-export function kubectl(verb: keyof typeof stepTypes, object: ApiObject, purpose: string, flags: Flags = {}): NextStep {
+export function kubectl(verb: keyof typeof stepTypes, object: ApiObject, purpose: Prose, flags: Flags = {}): NextStep {
   const type = object.kind === 'PersistentVolumeClaim' ? 'pvc' : typeWord(object)
   const { name, namespace } = object.metadata
   const command = buildCommand(`kubectl ${verb}`, [type, name], { '-n': namespace, ...flags })
   return { type: stepTypes[verb], purpose, command }
 }
 
-export function listStep(type: string, namespace: string | undefined, purpose: string, flags: Flags = {}): NextStep {
+export function listStep(type: string, namespace: string | undefined, purpose: Prose, flags: Flags = {}): NextStep {
   return { purpose, command: buildCommand('kubectl get', [type], { '-n': namespace, ...flags }) }
 }

@@ -1,6 +1,7 @@
 /** Says why a call would fail that nothing has made yet, in the words of the finding that it would get. */
 import { isHeadless } from '../../api/kinds/discovery/service-endpoints.ts'
 import { internetAddress } from '../../api/machinery/internet.ts'
+import { prose, type Prose } from '../../text/marked-text.ts'
 import { memo } from '../objects/memo.ts'
 import { referenceTo, type ApiObject, type ObjectReference } from '../objects/object.ts'
 import { missingPortText } from './calls/connection.ts'
@@ -15,14 +16,14 @@ import { titleOf } from './wording.ts'
 type Pod = Stored<'Pod'>
 
 export interface Forecast {
-  readonly reason: string
+  readonly reason: Prose
   readonly culprit: ObjectReference
 }
 
 export interface PlannedCall {
   readonly pod: Pod
   /** The caller, as a sentence names it. */
-  readonly who: string
+  readonly who: Prose
   /** Without it, the call goes to the internet. */
   readonly server: Pod | undefined
   readonly protocol: string
@@ -33,7 +34,7 @@ export interface PlannedCall {
 
 export function missingBackendPort(route: ApiObject, service: string, port: number | string | undefined): Forecast {
   return {
-    reason: `${titleOf(route)} routes to Service ${code(service)}, which has no port ${code(port)}.`,
+    reason: prose`${titleOf(route)} routes to Service ${code(service)}, which has no port ${code(port)}.`,
     culprit: referenceTo(route),
   }
 }
@@ -56,12 +57,12 @@ export class CallForecast {
   }
 
   /** Explains a call to a name that no Service has. */
-  unknownName(host: string, namespace: string, who: string): string {
+  unknownName(host: string, namespace: string, who: Prose): Prose {
     const text = unknownName(host, namespace, this.#snapshot)?.text ?? 'no Service has that name.'
-    return `${who} calls ${code(host)}, but ${text}`
+    return prose`${who} calls ${code(host)}, but ${text}`
   }
 
-  missingPort(service: Stored<'Service'>, port: number, protocol: string, who: string): Forecast | undefined {
+  missingPort(service: Stored<'Service'>, port: number, protocol: string, who: Prose): Forecast | undefined {
     if (isHeadless(service) || !servicePortGap(service, port, protocol)) return undefined
     return { reason: missingPortText(service, port, protocol, who), culprit: referenceTo(service) }
   }
@@ -70,7 +71,7 @@ export class CallForecast {
   drop(call: PlannedCall): Forecast | undefined {
     if (!this.hasPolicies) return undefined
     const { pod, who, server, dialed, port, protocol } = call
-    const key = `${who} ${server?.metadata.namespace}/${server?.metadata.name} ${dialed} ${port}/${protocol}`
+    const key = prose`${who} ${server?.metadata.namespace}/${server?.metadata.name} ${dialed} ${port}/${protocol}`
     return drops(pod, [...this.#policyInputs, server], () => this.#judgeDrop(call), key)
   }
 
@@ -83,7 +84,7 @@ export class CallForecast {
     if (!miss) return undefined
     const { name, namespace } = miss.policy
     return {
-      reason: `No ingress rule of a NetworkPolicy allows port ${code(`${port}/${protocol}`)}, so the connection is dropped.`,
+      reason: prose`No ingress rule of a NetworkPolicy allows port ${code(`${port}/${protocol}`)}, so the connection is dropped.`,
       culprit: { group: 'networking.k8s.io', kind: 'NetworkPolicy', namespace, name },
     }
   }

@@ -1,5 +1,6 @@
 /** Keeps the blame off a manifest when a failure may come from what a simulated program lacks. */
 import type { PodAssumption } from '../../api/machinery/assumption.ts'
+import { prose } from '../../text/marked-text.ts'
 import { kubectl, type Diagnosis } from './diagnosis.ts'
 import { recordsOf } from './placeholders.ts'
 import { containersOf } from './pod-settings.ts'
@@ -70,7 +71,7 @@ export function withImitationGap<T extends Diagnosis>(diagnosis: T, snapshot: Sn
   return {
     ...diagnosis,
     warning: true,
-    cause: `${cause} ${lack}`,
+    cause: prose`${cause} ${lack}`,
     suspects: undefined,
     history: undefined,
     wanted: undefined,

@@ -1,4 +1,5 @@
 import type { ShownFinding } from '../../../preload/contract/finding.ts'
+import type { Prose } from '../../text/marked-text.ts'
 import type { ApiObject } from '../objects/object.ts'
 import type { Diagnosis } from './diagnosis.ts'
 import { findingAmong } from './findings.ts'
@@ -9,7 +10,7 @@ import { workloadOf } from './suspects.ts'
 /** The part of a diagnosis that decides an object's status mark. */
 export interface FindingSummary extends Pick<ShownFinding, 'code' | 'reason' | 'warning' | 'culprit'> {
   /** Set if the cause lies in another object. */
-  readonly effect?: string | undefined
+  readonly effect?: Prose | undefined
   /** The culprit is outside its workload. */
   readonly isVictim?: boolean | undefined
 }

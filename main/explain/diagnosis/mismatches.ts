@@ -1,6 +1,7 @@
 /** References inside a pod that the API server does not check: to variables, mounted paths, Services and the token. */
 import type { Suspect } from '../../../preload/contract/finding.ts'
 import { isNear, nearestName } from '../../api/machinery/nearest-name.ts'
+import { prose, type Prose } from '../../text/marked-text.ts'
 import { code } from './diagnosis.ts'
 import { containersOf, type PlacedContainer } from './pod-settings.ts'
 import { commandInputs, variablesOf } from './rules/container-inputs.ts'
@@ -14,9 +15,9 @@ type Pod = Stored<'Pod'>
 
 export interface Mismatch {
   readonly reason: string
-  readonly cause: string
+  readonly cause: Prose
   readonly suspects: readonly Suspect[]
-  readonly fix: string
+  readonly fix: Prose
   /** It has a near miss, so it is a mistake even if nothing is known to fail. */
   readonly isTypo: boolean
   readonly isConflict?: boolean
@@ -56,7 +57,7 @@ function variableMismatches(pod: Pod, placed: PlacedContainer, snapshot: Snapsho
   )
   const unused = own.filter((name) => !uses.some((use) => use.name === name))
   const nameField = (name: string): Suspect => podField(pod, [...path, 'env', own.indexOf(name), 'name'], snapshot)
-  const title = `Container ${code(container.name)}`
+  const title = prose`Container ${code(container.name)}`
   // A file that the script sources can set any variable.
   const isSourcing = /(^|[;&\n])\s*(\.|source) \S/.test(script)
   const unset = uses
@@ -70,22 +71,24 @@ function variableMismatches(pod: Pod, placed: PlacedContainer, snapshot: Snapsho
       const ends = near && unused.includes(near) ? [nameField(near), word.suspect(use)] : [word.suspect(use)]
       return {
         reason: 'Variable not set',
-        cause: `${title} uses ${code(use)}, but that variable is not set.${didYouMean(near)}`,
+        cause: prose`${title} uses ${code(use)}, but that variable is not set.${didYouMean(near)}`,
         suspects: near ? ends : [{ ...podField(pod, [...path, sources], snapshot), value: undefined }],
-        fix: near ? 'Use the same variable name in both places' : `Set the variable ${code(name)} in the container`,
+        fix: near
+          ? 'Use the same variable name in both places'
+          : prose`Set the variable ${code(name)} in the container`,
         isTypo: near !== undefined,
       }
     })
   const misspelled = unused.flatMap((name): Mismatch[] => {
     const near = clientVariables.includes(name) ? undefined : nearestName(name, clientVariables)
     if (!near || own.includes(near) || near.length !== name.length) return []
-    const cause = `${title} sets the variable ${code(name)}, but the database client reads ${code(near)}.`
+    const cause = prose`${title} sets the variable ${code(name)}, but the database client reads ${code(near)}.`
     return [
       {
         reason: 'Variable not set',
         cause,
         suspects: [nameField(name)],
-        fix: `Rename the variable to ${code(near)}`,
+        fix: prose`Rename the variable to ${code(near)}`,
         isTypo: false,
       },
     ]
@@ -100,7 +103,7 @@ function pathMismatches(pod: Pod, placed: PlacedContainer, snapshot: Snapshot): 
   const files = commandInputs(subjectOf(pod, placed, snapshot)).flatMap((word) =>
     [...word.text.matchAll(/(?<![\w/:.$)}-])(?:\/[\w.-]+)+/g)].map(([file]) => ({ word, file })),
   )
-  const title = `Container ${code(container.name)}`
+  const title = prose`Container ${code(container.name)}`
   const others = containersOf(pod).flatMap((each) =>
     each.container === container ? [] : (each.container.volumeMounts ?? []),
   )
@@ -116,7 +119,7 @@ function pathMismatches(pod: Pod, placed: PlacedContainer, snapshot: Snapshot): 
         const [mount = ''] = mounts.slice(index)
         const ends = [podField(pod, [...path, 'volumeMounts', index, 'mountPath'], snapshot), word.suspect(file)]
         const isShared = others.some(({ mountPath }) => mountPath === mount)
-        const cause = `${title} uses the path ${code(folder(mount))}, but its volume is mounted at ${code(mount)}.`
+        const cause = prose`${title} uses the path ${code(folder(mount))}, but its volume is mounted at ${code(mount)}.`
         return [
           {
             reason,
@@ -135,9 +138,9 @@ function pathMismatches(pod: Pod, placed: PlacedContainer, snapshot: Snapshot): 
       return [
         {
           reason,
-          cause: `${title} uses the path ${code(shared.mountPath)}, but does not mount volume ${code(shared.name)} there. Only other containers of the pod do.`,
+          cause: prose`${title} uses the path ${code(shared.mountPath)}, but does not mount volume ${code(shared.name)} there. Only other containers of the pod do.`,
           suspects: [{ ...podField(pod, [...path, 'volumeMounts'], snapshot), value: undefined }],
-          fix: `Mount volume ${code(shared.name)} at ${code(shared.mountPath)} in container ${code(container.name)} too`,
+          fix: prose`Mount volume ${code(shared.name)} at ${code(shared.mountPath)} in container ${code(container.name)} too`,
           isTypo: false,
         },
       ]
@@ -167,14 +170,14 @@ function urlMismatches(pod: Pod, placed: PlacedContainer, snapshot: Snapshot): M
       const isKnown = services.includes(host)
       const [found, near] = isKnown ? [scheme, similarScheme(scheme)] : [host, nearestName(host, services)]
       if (!near) return []
-      const wrong = isKnown ? `${code(scheme)} is not a URL scheme` : `there is no Service ${code(host)}`
-      const cause = `Container ${code(subject.spec.name)} is given the address ${code(url)}, but ${wrong}.${didYouMean(near)}`
+      const wrong = isKnown ? prose`${code(scheme)} is not a URL scheme` : prose`there is no Service ${code(host)}`
+      const cause = prose`Container ${code(subject.spec.name)} is given the address ${code(url)}, but ${wrong}.${didYouMean(near)}`
       return [
         {
           reason: 'Wrong URL',
           cause,
           suspects: [input.suspect(url)],
-          fix: `Change ${code(found)} to ${code(near)} in the address`,
+          fix: prose`Change ${code(found)} to ${code(near)} in the address`,
           isTypo: true,
         },
       ]
@@ -189,7 +192,7 @@ function splitScript(pod: Pod, placed: PlacedContainer, snapshot: Snapshot): Mis
   return [
     {
       reason: 'Script split',
-      cause: `The shell in container ${code(placed.container.name)} runs only ${code(script.text)}, because ${code('-c')} takes only the next list item as its script.`,
+      cause: prose`The shell in container ${code(placed.container.name)} runs only ${code(script.text)}, because ${code('-c')} takes only the next list item as its script.`,
       suspects: [script.suspect()],
       fix: 'Write the whole script as one list item',
       isTypo: false,
@@ -197,7 +200,7 @@ function splitScript(pod: Pod, placed: PlacedContainer, snapshot: Snapshot): Mis
   ]
 }
 
-function tokenMismatch(pod: Pod, title: string, snapshot: Snapshot): Mismatch[] {
+function tokenMismatch(pod: Pod, title: Prose, snapshot: Snapshot): Mismatch[] {
   const field = 'automountServiceAccountToken'
   const account = snapshot.get('ServiceAccount', pod.spec?.serviceAccountName ?? '', pod.metadata.namespace)
   const isOwn = pod.spec?.[field] === false
@@ -205,9 +208,9 @@ function tokenMismatch(pod: Pod, title: string, snapshot: Snapshot): Mismatch[] 
   return [
     {
       reason: 'No token',
-      cause: `${title} reads the service account token, but the pod has no token because ${code(field)} is ${code('false')}.`,
+      cause: prose`${title} reads the service account token, but the pod has no token because ${code(field)} is ${code('false')}.`,
       suspects: [isOwn || !account ? podField(pod, ['spec', field], snapshot) : fieldOf(account, field)],
-      fix: `Set ${code(field)} to ${code('true')}${isOwn ? '' : '. Then restart the pods'}`,
+      fix: prose`Set ${code(field)} to ${code('true')}${isOwn ? '' : '. Then restart the pods'}`,
       isTypo: true,
     },
   ]
@@ -222,9 +225,9 @@ function unmountedVolumes(pod: Pod, snapshot: Snapshot): Mismatch[] {
     .filter(({ name, configMap, secret }) => (configMap ?? secret) && !uses.some((use) => use.name === name))
     .map(({ name }) => ({
       reason: 'Volume not mounted',
-      cause: `No container mounts volume ${code(name)}, so no container can read its files.`,
+      cause: prose`No container mounts volume ${code(name)}, so no container can read its files.`,
       suspects: [{ ...podField(pod, 'spec.containers[0].volumeMounts', snapshot), value: undefined }],
-      fix: `Mount volume ${code(name)} at the path where the program looks for its files`,
+      fix: prose`Mount volume ${code(name)} at the path where the program looks for its files`,
       isTypo: false,
     }))
 }

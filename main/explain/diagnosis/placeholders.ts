@@ -11,6 +11,7 @@ import { code, type Diagnosis } from './diagnosis.ts'
 import { workloadOf } from './suspects.ts'
 import { referenceTo, type ApiObject } from '../objects/object.ts'
 import type { Assumption, PodAssumption } from '../../api/machinery/assumption.ts'
+import { prose } from '../../text/marked-text.ts'
 
 const byPod = perObject((all: readonly PlaceholderContainer[]) =>
   groupBy(all, ({ namespace, pod }) => [`${namespace}/${pod}`]),
@@ -112,7 +113,7 @@ export function withPlaceholderMaker<T extends Diagnosis>(diagnosis: T, snapshot
     return isOfSame && types.some((type) => mayCreate(pod, type, snapshot))
   })
   if (!maker) return diagnosis
-  const lack = `The image ${code(maker.image)} may be meant to create ${lacksPods ? 'the pods' : 'the ConfigMap'}, but here it runs as a placeholder, which creates nothing.`
+  const lack = prose`The image ${code(maker.image)} may be meant to create ${lacksPods ? 'the pods' : 'the ConfigMap'}, but here it runs as a placeholder, which creates nothing.`
   const { target, field = 'spec.selector' } = suspects[0] ?? {}
   const assumption: Assumption = {
     kind: 'missing-object',
@@ -121,5 +122,12 @@ export function withPlaceholderMaker<T extends Diagnosis>(diagnosis: T, snapshot
     image: maker.image,
     detail: lacksPods ? 'the selected pods' : `ConfigMap ${missing?.name}`,
   }
-  return { ...diagnosis, assumption, warning: true, cause: `${cause} ${lack}`, suspects: undefined, history: undefined }
+  return {
+    ...diagnosis,
+    assumption,
+    warning: true,
+    cause: prose`${cause} ${lack}`,
+    suspects: undefined,
+    history: undefined,
+  }
 }

@@ -1,6 +1,7 @@
 /** A change that a search has proved takes the place of the rules' doubts, in every view of the entry. */
 import type { BisectResult, UserChange } from '../../../preload/contract/bisect.ts'
 import type { Finding, Suspect } from '../../../preload/contract/finding.ts'
+import { prose } from '../../text/marked-text.ts'
 import { keyOf } from '../objects/object.ts'
 import { named } from './bisect-text.ts'
 
@@ -28,7 +29,7 @@ export function provenCause(
   const { change, other } = result
   const isShared = other?.role === 'together' || other?.role === 'also'
   return {
-    cause: `${symptom} The cause is ${named(change)}${isShared ? `, together with ${named(other)}` : ''}.`,
+    cause: prose`${symptom} The cause is ${named(change)}${isShared ? prose`, together with ${named(other)}` : ''}.`,
     symptom: undefined,
     suspects: suspectsAfter(change, suspects),
     checked: undefined,

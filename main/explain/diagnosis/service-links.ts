@@ -1,4 +1,5 @@
 /** The kubelet gives every container a variable `NAME_PORT=tcp://…` for each Service, which a program may take for its own. */
+import { prose } from '../../text/marked-text.ts'
 import { code } from './diagnosis.ts'
 import type { Mismatch } from './mismatches.ts'
 import { containersOf } from './pod-settings.ts'
@@ -40,9 +41,9 @@ export function collidingLinks(pod: Stored<'Pod'>, snapshot: Snapshot): Mismatch
       return [
         {
           reason: 'Variable collides',
-          cause: `Container ${code(spec.name)} reads ${code(variable)} as its own setting, but the kubelet sets that variable to ${code(value)}. The kubelet adds such a variable for each Service, and this one is for ${titleOf(service)}.`,
+          cause: prose`Container ${code(spec.name)} reads ${code(variable)} as its own setting, but the kubelet sets that variable to ${code(value)}. The kubelet adds such a variable for each Service, and this one is for ${titleOf(service)}.`,
           suspects: [podField(pod, 'spec.enableServiceLinks', snapshot), fieldOf(service, 'metadata.name')],
-          fix: `Set ${code('enableServiceLinks')} to ${code('false')} in the pod's spec, or set ${code(variable)} yourself`,
+          fix: prose`Set ${code('enableServiceLinks')} to ${code('false')} in the pod's spec, or set ${code(variable)} yourself`,
           isTypo: true,
           isConflict: true,
         },

@@ -8,6 +8,7 @@ import { unexpandedVariables, type Unexpanded } from './unexpanded.ts'
 import { editStep, nameOf } from './wording.ts'
 import { errorsOf, isRefusedDownload, lastErrorText, lastLimitOf } from './rules/last-error.ts'
 import { buildCommand } from '../../text/build-command.ts'
+import { joined, prose } from '../../text/marked-text.ts'
 
 /** Whether the failure is about the text that was left: the error quotes it, or it stands for a refused credential. */
 function showsIn(symptom: Diagnosis, { use, name }: Unexpanded, snapshot: Snapshot): boolean {
@@ -52,7 +53,7 @@ export function explainSymptom(symptom: Diagnosis, pods: readonly Stored<'Pod'>[
   if (limit && symptom.log) {
     const { namespace, pod, container } = symptom.log
     const event = isRefusedDownload(limit) ? 'after Orrery refused its download' : 'right after this note from Orrery'
-    const cause = `Container ${code(container)} exited ${event}: ${limit}.`
+    const cause = prose`Container ${code(container)} exited ${event}: ${limit}.`
     const next = {
       purpose: "Read the container's last output",
       command: buildCommand('kubectl logs', [pod], { '-n': namespace, '-c': container }),
@@ -69,10 +70,19 @@ export function explainSymptom(symptom: Diagnosis, pods: readonly Stored<'Pod'>[
     .find(({ mayBeMissing }) => !mayBeMissing)
   const clue = mismatches[0] ?? missing?.finding
   if (clue)
-    return { ...symptom, cause: `${symptom.cause} ${clue.cause}`, suspects: clue.suspects, next: clue.next, checked }
+    return {
+      ...symptom,
+      cause: prose`${symptom.cause} ${clue.cause}`,
+      suspects: clue.suspects,
+      next: clue.next,
+      checked,
+    }
   if (symptom.refusal) return symptom
-  const names = pods.map((pod) => nameOf(pod, snapshot)).join(' and ')
-  const references = `every object, variable and mounted path that ${names} ${pods.length > 1 ? 'use' : 'uses'} exists`
+  const names = joined(
+    pods.map((pod) => nameOf(pod, snapshot)),
+    ' and ',
+  )
+  const references = prose`every object, variable and mounted path that ${names} ${pods.length > 1 ? 'use' : 'uses'} exists`
   const cause = symptom.cause + lastErrorText(errorsOf(symptom, snapshot)[0])
   return { ...symptom, cause, checked: [references, ...checked] }
 }

@@ -1,4 +1,5 @@
 /** References to variables that reach the program as plain text, although the container has the variable. */
+import { prose } from '../../text/marked-text.ts'
 import { code } from './diagnosis.ts'
 import type { Mismatch } from './mismatches.ts'
 import { containersOf } from './pod-settings.ts'
@@ -31,7 +32,7 @@ function unexpandedIn(subject: PodContainer): Unexpanded[] {
   const variables = variablesOf(subject)
   const { env = [] } = subject.spec
   const isDefined = (name: string): boolean => variables.some((each) => each.name === name)
-  const title = `container ${code(subject.spec.name)}`
+  const title = prose`container ${code(subject.spec.name)}`
   const reason = 'Variable not expanded'
   // `variablesOf` lists `env` first, although the kubelet defines the variables of `envFrom` before those.
   const isEarlier = (name: string, index: number): boolean =>
@@ -40,42 +41,42 @@ function unexpandedIn(subject: PodContainer): Unexpanded[] {
     // A password may contain anything.
     if (!value || value.isSecret) return []
     return usesIn(value).flatMap(({ use, name, isForShell }): Unexpanded[] => {
-      const opening = `Variable ${code(holder)} of ${title} contains ${code(use)} as plain text`
+      const opening = prose`Variable ${code(holder)} of ${title} contains ${code(use)} as plain text`
       const common = { reason, name, use, suspects: [value.suspect(use)] }
       if (name === holder && !isEarlier(name, index)) {
-        const cause = `${opening}. Kubernetes cannot expand a variable that only the image sets.`
-        return [{ ...common, cause, fix: `Write out the whole value of ${code(holder)}` }]
+        const cause = prose`${opening}. Kubernetes cannot expand a variable that only the image sets.`
+        return [{ ...common, cause, fix: prose`Write out the whole value of ${code(holder)}` }]
       }
       if (name === holder || !isDefined(name)) return []
       if (value.source) {
-        const cause = `${opening}. Kubernetes does not expand references in a ConfigMap's values.`
+        const cause = prose`${opening}. Kubernetes does not expand references in a ConfigMap's values.`
         return [
           {
             ...common,
             cause,
-            fix: `Define ${code(holder)} in the container's ${code('env')} list instead, and write ${code(`$(${name})`)} in its value`,
+            fix: prose`Define ${code(holder)} in the container's ${code('env')} list instead, and write ${code(`$(${name})`)} in its value`,
           },
         ]
       }
       if (isForShell) {
-        const cause = `${opening}. Kubernetes expands only the form ${code(`$(${name})`)}.`
+        const cause = prose`${opening}. Kubernetes expands only the form ${code(`$(${name})`)}.`
         return [
           {
             ...common,
             cause,
-            fix: `Write ${code(`$(${name})`)} instead, and define ${code(name)} before ${code(holder)}`,
+            fix: prose`Write ${code(`$(${name})`)} instead, and define ${code(name)} before ${code(holder)}`,
           },
         ]
       }
       if (isEarlier(name, index)) return []
       const later = containerField(subject, ['env', env.findIndex((each) => each.name === name), 'name'])
-      const cause = `${opening}, because ${code(name)} comes later in ${code('env')}. Kubernetes expands only the variables that are defined earlier.`
+      const cause = prose`${opening}, because ${code(name)} comes later in ${code('env')}. Kubernetes expands only the variables that are defined earlier.`
       return [
         {
           ...common,
           cause,
           suspects: [...common.suspects, later],
-          fix: `Move ${code(name)} above ${code(holder)} in the ${code('env')} list`,
+          fix: prose`Move ${code(name)} above ${code(holder)} in the ${code('env')} list`,
         },
       ]
     })
@@ -91,7 +92,7 @@ function unexpandedIn(subject: PodContainer): Unexpanded[] {
       usesIn(word)
         .filter(({ name, isForShell }) => isForShell && isDefined(name))
         .map(({ use, name }): Unexpanded => {
-          const cause = `The ${code(probe)} of ${title} gets ${code(use)} as plain text, because no shell runs its command.`
+          const cause = prose`The ${code(probe)} of ${title} gets ${code(use)} as plain text, because no shell runs its command.`
           return {
             reason,
             name,
@@ -107,14 +108,14 @@ function unexpandedIn(subject: PodContainer): Unexpanded[] {
     usesIn(word)
       .filter(({ name, isForShell }) => isForShell && isDefined(name))
       .map(({ use, name }): Unexpanded => {
-        const cause = `The command of ${title} gets ${code(use)} as plain text, because no shell runs it. Kubernetes expands only the form ${code(`$(${name})`)}.`
+        const cause = prose`The command of ${title} gets ${code(use)} as plain text, because no shell runs it. Kubernetes expands only the form ${code(`$(${name})`)}.`
         return {
           reason,
           name,
           use,
           cause,
           suspects: [word.suspect(use)],
-          fix: `Write ${code(`$(${name})`)} instead of ${code(use)}`,
+          fix: prose`Write ${code(`$(${name})`)} instead of ${code(use)}`,
         }
       }),
   )

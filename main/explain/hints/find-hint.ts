@@ -34,6 +34,7 @@ import { typographicQuotes } from './typographic-quotes.ts'
 import { hostPort } from '../../kernel/network/connection.ts'
 import { dockerAdvice } from './tools/docker.ts'
 import { writtenSecrets } from '../../../preload/contract/secret-values.ts'
+import type { Prose } from '../../text/marked-text.ts'
 import { lineHasSecrets } from '../diagnosis/offered-commands.ts'
 import { objectOf } from './base/resource-objects.ts'
 
@@ -81,7 +82,7 @@ export async function findHint(
 }
 
 /** Masks the secrets that are in the typed line. The diagnosis has masked only the stored ones. */
-function maskedFinding(finding: ShownFinding, masked: (text: string) => string): ShownFinding {
+function maskedFinding(finding: ShownFinding, masked: (text: Prose) => string): ShownFinding {
   const { sentence, cause, culprit } = finding
   const value = culprit?.value && masked(culprit.value)
   return { ...finding, sentence: masked(sentence), cause: masked(cause), culprit: culprit && { ...culprit, value } }

@@ -2,6 +2,7 @@
 import type { Hint } from '../../../preload/contract/hints.ts'
 import { assumptionText } from '../../api/machinery/assumption.ts'
 import type { Assumed } from '../../node/runtime/placeholder-assumptions.ts'
+import { joined, prose } from '../../text/marked-text.ts'
 import { isInfrastructure } from '../application/system.ts'
 import { createdAt, runsPlaceholder } from '../diagnosis/placeholders.ts'
 import { maskOf } from '../diagnosis/secret-masking.ts'
@@ -28,9 +29,9 @@ export function imitationHint(noted: readonly Assumed['record'][], snapshot: Sna
   const { instead, ...assumption } = first.record
   const shown = (text: string): string => plain(maskOf(snapshot)(text))
   const sentences = [
-    `In ${kind} ${code(metadata.name)}, ${shown(assumptionText(assumption))}.`,
+    prose`In ${kind} ${code(metadata.name)}, ${shown(assumptionText(assumption))}.`,
     instead && `Instead, ${shown(instead)}.`,
     `You can find this${found.length > 1 ? ` and ${found.length - 1} more` : ''} in Problems, under Assumed.`,
   ]
-  return { machine: first.pod.spec?.nodeName ?? '', topic: 'effect', text: sentences.filter(Boolean).join(' ') }
+  return { machine: first.pod.spec?.nodeName ?? '', topic: 'effect', text: joined(sentences.filter(Boolean), ' ') }
 }

@@ -1,5 +1,6 @@
 /** A word in capitals that was copied from a lesson or a usage line, where it stands for one to fill in. */
 import { programOf } from '../../node/runtime/processes/user-commands.ts'
+import { prose, type Prose } from '../../text/marked-text.ts'
 import { code, listOf, state, syntax, withoutState, type Advice } from './base/advice.ts'
 import type { Scene } from './base/scene.ts'
 import { decisiveRefusal } from './kubectl/refusals.ts'
@@ -16,7 +17,7 @@ const namingFlags = /^(?:image|name|namespace|container|filename|port|target-por
 const sshFailure = 255
 
 const placeholderIn = (word: string): string | undefined => word.split(/[/:@]/).find((part) => placeholder.test(part))
-const sentenceOf = (word: string): string => `${code(word)} is a placeholder. Replace it with your own value`
+const sentenceOf = (word: string): Prose => prose`${code(word)} is a placeholder. Replace it with your own value`
 
 function inKubectl(run: KubectlRun): Advice | undefined {
   const type = takesPod(run) && !run.args[0]?.text.includes('/') ? undefined : resourceIn(run)
@@ -38,7 +39,7 @@ function inKubectl(run: KubectlRun): Advice | undefined {
     kind && isMissing && isTarget && !run.isDestructive ? namesIn(run.cluster.snapshot, kind, run.namespace) : []
   const sentence = sentenceOf(word)
   return names.length > 0
-    ? withoutState(state(`${sentence}, such as ${listOf(names.slice(0, 3), 'or')}`), sentence)
+    ? withoutState(state(prose`${sentence}, such as ${listOf(names.slice(0, 3), 'or')}`), sentence)
     : syntax(sentence)
 }
 

@@ -1,4 +1,5 @@
 /** Quotes that a web page or a word processor has changed. To the shell and to JSON, they are ordinary letters. */
+import { prose, type Prose } from '../../text/marked-text.ts'
 import { code } from './base/advice.ts'
 import { commandsIn, pipelineWith } from './base/typed-line.ts'
 
@@ -16,7 +17,7 @@ function straightened(part: string): string {
 }
 
 /** Corrects the first pipeline that has such quotes. A here-document is left to the rules for manifests. */
-export function typographicQuotes(line: string): { text: string; correction: string | undefined } | undefined {
+export function typographicQuotes(line: string): { text: Prose; correction: string | undefined } | undefined {
   const end = /(?<!<)<<(?!<).*/.exec(line)
   const head = end ? line.slice(0, end.index + end[0].length) : line
   const first = [...head.matchAll(parts)].find(([part]) => straightened(part) !== part)
@@ -24,7 +25,7 @@ export function typographicQuotes(line: string): { text: string; correction: str
   const straight = head.replace(parts, straightened) + line.slice(head.length)
   const command = commandsIn(straight).findLast(({ node }) => node.pos <= first.index && first.index < node.end)
   return {
-    text: `${code(first[0])} has typographic quotes, which count as part of the text. Type straight quotes instead`,
+    text: prose`${code(first[0])} has typographic quotes, which count as part of the text. Type straight quotes instead`,
     correction: command && pipelineWith(straight, command, straight.slice(command.node.pos, command.node.end)),
   }
 }

@@ -11,7 +11,7 @@ import {
   type Pairing,
 } from '../../api/machinery/object-changes.ts'
 import { proseList } from '../../api/machinery/prose-list.ts'
-import { code } from '../../text/marked-text.ts'
+import { code, joined, prose, type Prose } from '../../text/marked-text.ts'
 import { leavesOf, overlaps, pathText, type FieldPath } from './field-path.ts'
 
 /** A longer value is left out and never cut, so that no part of a secret escapes its mask. */
@@ -165,13 +165,13 @@ export function sideTexts(change: FieldDifference, kind: string): Record<'before
   return { before: textsOf('before', 'after'), after: textsOf('after', 'before') }
 }
 
-function markedField({ noun, name, isQuoted }: Field): string {
-  if (isQuoted) return `the field ${code(noun)}`
-  return name ? `the ${noun.slice(0, -name.length)}${code(name)}` : `the ${noun}`
+function markedField({ noun, name, isQuoted }: Field): Prose {
+  if (isQuoted) return prose`the field ${code(noun)}`
+  return name ? prose`the ${noun.slice(0, -name.length)}${code(name)}` : `the ${noun}`
 }
 
 /** The verb and the rest: `change`, `the image from a to b`. */
-function changeText({ path, before, after }: FieldDifference, kind: string): readonly [verb: string, rest: string] {
+function changeText({ path, before, after }: FieldDifference, kind: string): readonly [verb: Prose, rest: Prose] {
   const field = fieldOf(path)
   const name = markedField(field)
   if (after === undefined) return ['remove', name]
@@ -179,14 +179,14 @@ function changeText({ path, before, after }: FieldDifference, kind: string): rea
     const text = shownValue(value, path, field, kind)
     return text === undefined || typeof value === 'number' ? text : code(text)
   })
-  if (before === undefined) return next === undefined ? ['add', name] : ['set', `${name} to ${next}`]
+  if (before === undefined) return next === undefined ? ['add', name] : ['set', prose`${name} to ${next}`]
   if (next === undefined) return ['change', name]
-  return ['change', `${name}${old === undefined ? '' : ` from ${old}`} to ${next}`]
+  return ['change', prose`${name}${old === undefined ? '' : prose` from ${old}`} to ${next}`]
 }
 
 /** Words changes as marked text: "change the image from `a` to `b` and set the label `c` to `d`". */
-export function changesText(changes: readonly FieldDifference[], kind: string, isThirdPerson = false): string {
-  const phrases = changes.map((change) => changeText(change, kind).join(isThirdPerson ? 's ' : ' '))
+export function changesText(changes: readonly FieldDifference[], kind: string, isThirdPerson = false): Prose {
+  const phrases = changes.map((change) => joined(changeText(change, kind), isThirdPerson ? 's ' : ' '))
   const all = [...new Set(phrases)]
   const rest = all.length - changesShown
   return rest > 0
@@ -203,9 +203,9 @@ export function updateText(
   after: KubeObject,
   isThirdPerson = false,
   within?: readonly FieldPath[],
-): string | undefined {
+): Prose | undefined {
   const kind = after.kind ?? ''
-  const object = `${kind} ${code(after.metadata.name)}`
+  const object = prose`${kind} ${code(after.metadata.name)}`
   const all = changesOf(before, after, within)
   const content = all.filter(({ path }) => path[0] !== 'metadata' || path[1] !== 'annotations')
   const changes = content.length > 0 ? content : all
@@ -213,13 +213,13 @@ export function updateText(
   if (!first) return undefined
   const only = changes.length === 1 ? pathText(first.path) : ''
   if (only === restartPath && first.after !== undefined && !isThirdPerson)
-    return `restart ${object}, by writing the current time into its pod template`
+    return prose`restart ${object}, by writing the current time into its pod template`
   const verbs = Boolean(first.before) === Boolean(first.after) ? undefined : switches.get(only)
-  if (verbs) return `${first.after ? verbs.on : verbs.off}${isThirdPerson ? 's' : ''} ${object}`
+  if (verbs) return prose`${first.after ? verbs.on : verbs.off}${isThirdPerson ? 's' : ''} ${object}`
   const isTemplate = changes.every(({ path }) => path.includes('template'))
   const isMark = !isTemplate && changes.every(({ path }) => /^(labels|annotations|taints)$/.test(String(path.at(-2))))
   const [verb, ...others] = new Set(changes.map((change) => changeText(change, kind)[0]))
   const own = others.length === 0 ? { add: 'to', remove: 'from' }[verb!] : undefined
   const place = `${own ?? (isMark ? 'on' : 'in')}${isTemplate ? ' the pod template of' : ''}`
-  return `${changesText(changes, kind, isThirdPerson)} ${place} ${object}`
+  return prose`${changesText(changes, kind, isThirdPerson)} ${place} ${object}`
 }

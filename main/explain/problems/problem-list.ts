@@ -1,6 +1,7 @@
 /** A report as plain data: what `orrery problems --json` prints and `startLab().problems()` returns. */
 import type { BisectResult, OtherChange, UserChange } from '../../../preload/contract/bisect.ts'
 import type { Change, ObjectId, Suspect } from '../../../preload/contract/finding.ts'
+import type { Prose } from '../../text/marked-text.ts'
 import {
   effectOf,
   errorsFirst,
@@ -23,16 +24,16 @@ export interface ListedProblem {
   readonly id: string
   readonly severity: 'error' | 'warning'
   readonly reason: string
-  readonly cause: string
-  readonly symptom?: string | undefined
-  readonly effect?: string | undefined
-  readonly remedy?: string | undefined
+  readonly cause: Prose
+  readonly symptom?: Prose | undefined
+  readonly effect?: Prose | undefined
+  readonly remedy?: Prose | undefined
   readonly fix: Pick<Fix, 'type' | 'purpose'> & ListedCommands
   readonly culprit?: Suspect | undefined
   readonly otherEnds: readonly Suspect[]
   readonly object?: ObjectId | undefined
   readonly affected: readonly ObjectId[]
-  readonly checked?: readonly string[] | undefined
+  readonly checked?: readonly Prose[] | undefined
   readonly isSymptom?: true | undefined
   readonly history?: string | undefined
   readonly change?: Omit<Change, 'undo'> | undefined
@@ -44,7 +45,7 @@ export interface ListedProblem {
 export interface ListedSearch {
   readonly state: BisectResult['state']
   readonly verdict: string
-  readonly detail: string
+  readonly detail: Prose
   readonly change?: Omit<UserChange, 'story'> | undefined
   readonly otherChange?: Omit<OtherChange, 'story'> | undefined
   readonly undo?: ({ readonly faults: readonly string[] } & ListedCommands) | undefined

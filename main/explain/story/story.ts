@@ -1,5 +1,6 @@
 import type { StoryQuery } from '../../../preload/contract/history.ts'
 import { allChapters, commandStepKey, type Chapter, type Story } from '../../../preload/contract/story.ts'
+import { prose } from '../../text/marked-text.ts'
 import { perObject } from '../objects/memo.ts'
 import { componentsByKind, type History } from '../observer/history/history.ts'
 import { select, type Selection } from '../observer/history/selection.ts'
@@ -56,7 +57,7 @@ export function tellStory(history: History, query: StoryQuery, snapshots?: Snaps
     chapters: first ? [{ ...first, steps: [...opening, ...first.steps] }, ...later] : rest.chapters,
     also:
       first && beside.length > 0
-        ? { summary: `how ${commandName(command)} started the program in a pod`, chapters: beside }
+        ? { summary: prose`how ${commandName(command)} started the program in a pod`, chapters: beside }
         : undefined,
     components: [...command.components],
     watched: [],
@@ -93,7 +94,7 @@ function tellRecords(history: History, selection: Selection, query: StoryQuery, 
   const reserved = (worded.problem ? adviceWords : 0) + (worded.type === 'waiting' ? countdownWords : 0)
   const episodes = new Set(path.map(({ parts }) => parts[0]!.episode)).size
   const own = {
-    words: panel.words - reserved - roomOf(`${worded.title} ${worded.sentence} ${summary}`),
+    words: panel.words - reserved - roomOf(prose`${worded.title} ${worded.sentence} ${summary}`),
     chapters: panel.chapters,
   }
   const panelRoom = command ? own : { words: panel.words * episodes, chapters: panel.chapters * episodes }

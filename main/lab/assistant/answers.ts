@@ -4,6 +4,7 @@ import { viewDeclarations, viewOfRoute } from '../../../preload/contract/views.t
 import { assistantLimits, shortened, type AskCluster } from '../../experiments/assistant/bridge.ts'
 import type { ProblemList } from '../../explain/problems/problem-list.ts'
 import { clockText } from '../../text/time.ts'
+import { joined, prose } from '../../text/marked-text.ts'
 import { problemsText } from '../problems/text.ts'
 import { escapeInvisible } from '../rehearsal/reports/printable.ts'
 import { lessonText } from './lesson-text.ts'
@@ -94,7 +95,7 @@ const answers: { readonly [N in ToolName]: (input: ToolInputs[N], context: ToolC
       const ran = await ask('trial', { commands, directory, waitMs: seconds * 1_000 })
       const after = await problems()
       const [gone, added] = [onlyIn(before, after), onlyIn(after, before)]
-      const listed = [...gone.map(({ cause }) => `No longer listed: ${cause}`), problemsText(after)].join('\n')
+      const listed = joined([...gone.map(({ cause }) => prose`No longer listed: ${cause}`), problemsText(after)], '\n')
       const third = assistantLimits.answerLength / 3
       return [
         `Verdict: ${commands.length - ran.failed} of ${commands.length} commands succeeded. Problems ${seconds} s later: ` +

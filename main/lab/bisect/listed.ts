@@ -4,6 +4,7 @@ import { bisectText, progressText, testedUndo } from '../../explain/diagnosis/bi
 import { listedCommands, offered } from '../../explain/diagnosis/offered-commands.ts'
 import type { ListedProblem, ListedSearch, ProblemList } from '../../explain/problems/problem-list.ts'
 import { provenCause } from '../../explain/diagnosis/proven-cause.ts'
+import { prose, type Prose } from '../../text/marked-text.ts'
 import type { Lab } from '../lifecycle/lab.ts'
 import { findChange } from './find-change.ts'
 
@@ -13,7 +14,7 @@ const searchesMax = 5
 export interface SearchOptions {
   readonly showSecrets?: boolean | undefined
   readonly signal?: AbortSignal | undefined
-  readonly onProgress?: (line: string) => void
+  readonly onProgress?: (line: Prose) => void
 }
 
 function listed(result: BisectResult, showSecrets: boolean): ListedSearch {
@@ -54,7 +55,7 @@ export async function withSearches(lab: Lab, list: ProblemList, options: SearchO
     const tooMany = { state: 'refused', message: `Only the first ${searchesMax} problems are searched.` } as const
     const report = (progress: BisectProgress): void => {
       const { verdict, detail } = progressText(progress)
-      onProgress?.(`problem ${index + 1} of ${list.problems.length}: ${verdict.toLowerCase()} (${detail})`)
+      onProgress?.(prose`problem ${index + 1} of ${list.problems.length}: ${verdict.toLowerCase()} (${detail})`)
     }
     const result = index < searchesMax ? await findChange(lab, problem.id, { signal, onProgress: report }) : tooMany
     signal.throwIfAborted()

@@ -9,6 +9,7 @@ import type { ListedProblem, ListedSearch, ProblemList } from '../../explain/pro
 import { printable } from '../rehearsal/reports/printable.ts'
 import { assumedSummary, detailsOf, originText, type AssumedEntry } from '../../explain/problems/assumed/lines.ts'
 import { unknownPart } from '../../explain/diagnosis/brief.ts'
+import { prose, type Prose } from '../../text/marked-text.ts'
 
 export interface TextOptions {
   readonly isVerbose?: boolean | undefined
@@ -22,7 +23,7 @@ const labelWidth = 10
 const affectedMax = 12
 
 /** Later lines are indented too, so that text from the cluster cannot pass for another finding. */
-const row = (label: string, ...texts: readonly (string | undefined)[]): string[] =>
+const row = (label: string, ...texts: readonly (Prose | undefined)[]): string[] =>
   texts
     .flatMap((text) => text?.split('\n') ?? [])
     .map((line, index) => `  ${(index === 0 ? label : '').padEnd(labelWidth)}${line}`.trimEnd())
@@ -101,7 +102,7 @@ function problemLines(problem: ListedProblem, options: TextOptions): string[] {
         )),
     ...row('Effect', effect),
     ...row('Remedy', problem.remedy),
-    ...row(fix.type === 'check' ? 'Next' : 'Fix', `${fix.purpose}:`, commandText(fix, options)),
+    ...row(fix.type === 'check' ? 'Next' : 'Fix', prose`${fix.purpose}:`, commandText(fix, options)),
     ...(bisect ? searchRows(bisect, options) : []),
     ...(options.isVerbose ? evidenceRows(problem) : []),
     '',

@@ -3,7 +3,7 @@ import { proseList } from '../../api/machinery/prose-list.ts'
 import { counted } from '../../api/client/loop/wording.ts'
 import { jsonEqual } from '../../api/machinery/equality.ts'
 import { hostPort } from '../../kernel/network/connection.ts'
-import { code } from '../../text/marked-text.ts'
+import { code, prose } from '../../text/marked-text.ts'
 import { internalEndpoints, type ServicePortRules } from './service-rules.ts'
 import { objectKey, type OwnDecision } from '../../api/machinery/component-record.ts'
 
@@ -39,7 +39,7 @@ export const rejectsConnections = (key: string): OwnDecision => ({
   type: 'acts',
   object: objectKey('Service', key),
   isMinor: true,
-  saw: `Service ${code(key.split('/')[1])} has no ready endpoint`,
+  saw: prose`Service ${code(key.split('/')[1])} has no ready endpoint`,
   action: 'rejects connections to the Service',
   label: 'connections are rejected',
 })

@@ -2,6 +2,7 @@
  * The values behind the commonest decisions. Stories write a whole sentence from each, in
  * `main/explain/story/acts/decision-sentences.ts`.
  */
+import type { Prose } from '../../../main/text/marked-text.ts'
 import type { ProbeFailure } from '../object-failure.ts'
 import type { HoldValues } from './hold-values.ts'
 
@@ -116,7 +117,7 @@ export type DecisionValues =
   | {
       readonly type: 'no-node-fits'
       readonly pod: string
-      readonly obstacles: readonly { readonly nodes: string; readonly clause: string }[]
+      readonly obstacles: readonly { readonly nodes: Prose; readonly clause: Prose }[]
       readonly hasMore: boolean
       readonly mayPreempt: boolean
     }

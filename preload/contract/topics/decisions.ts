@@ -1,3 +1,4 @@
+import type { Prose } from '../../../main/text/marked-text.ts'
 import type { CommandName } from '../invocation.ts'
 import type { ServiceConnection } from './node-network.ts'
 import type { ObjectKey } from './object-key.ts'
@@ -28,9 +29,9 @@ export interface ComponentDecision {
   /** What it decided about. */
   readonly object: ObjectKey
   /** With the values that decided: `Pod db-0 is not Ready`. */
-  readonly saw: string
+  readonly saw: Prose
   /** In the third person: `waits before it creates db-1`. A story may tell it without `saw`, so it names its object. */
-  readonly action: string
+  readonly action: Prose
   /** For a common decision, whose sentence is written whole. The clauses then serve only where room is short. */
   readonly values?: DecisionValues | undefined
   /** The object's state afterwards, for its row in a picture: `holds a run back`. */

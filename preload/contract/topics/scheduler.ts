@@ -1,3 +1,5 @@
+import type { Prose } from '../../../main/text/marked-text.ts'
+
 /** The details of one scheduling attempt. */
 export interface Decision {
   readonly id: number
@@ -47,9 +49,9 @@ export interface Decision {
    */
   readonly explained: readonly NodeExplanation[]
   /** The rules that narrowed or swayed the choice, as a clause that follows the pod's name. */
-  readonly rules?: string | undefined
+  readonly rules?: Prose | undefined
   /** For a pod that fit nowhere: the main obstacles, as such a clause. */
-  readonly keptOff?: string | undefined
+  readonly keptOff?: Prose | undefined
   /** The preemption dry run, if there was one. */
   readonly preemption?: readonly PreemptionTrial[]
   /** The queue that an unscheduled pod moved to. `wakes` lists the cluster events that requeue it. */

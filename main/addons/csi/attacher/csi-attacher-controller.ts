@@ -15,7 +15,7 @@ import { formatTime } from '../../../api/machinery/time.ts'
 import { callCsi, csiAccessMode, type RpcService } from '../../../api/contracts/csi.ts'
 import { anyKind } from '../../../api/client/reconcile-record.ts'
 import { errorMessage } from '../../../kernel/thrown.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 
 export interface CsiAttacherOptions {
   /** For example `disk.example.com`. */
@@ -103,7 +103,7 @@ class CsiAttacher {
 
   async #attach(attachment: VolumeAttachment): Promise<void> {
     const { metadata, spec } = attachment
-    this.#context.because(metadata.name, anyKind, () => `the volume must be attached to ${code(spec.nodeName)}`)
+    this.#context.because(metadata.name, anyKind, () => prose`the volume must be attached to ${code(spec.nodeName)}`)
     let published: { readonly held: VolumeAttachment; readonly told: Readonly<Record<string, string>> }
     try {
       published = await this.#publish(attachment)
@@ -113,7 +113,11 @@ class CsiAttacher {
       })
       throw error
     }
-    this.#context.because(metadata.name, anyKind, () => `the driver has attached the volume to ${code(spec.nodeName)}`)
+    this.#context.because(
+      metadata.name,
+      anyKind,
+      () => prose`the driver has attached the volume to ${code(spec.nodeName)}`,
+    )
     const { held, told } = published
     await this.#patchStatus(held, {
       attached: true,
@@ -160,7 +164,7 @@ class CsiAttacher {
   async #detach(attachment: VolumeAttachment): Promise<void> {
     const { metadata, spec } = attachment
     if (!metadata.finalizers?.includes(this.#finalizer)) return
-    this.#context.because(metadata.name, anyKind, () => `the volume must be detached from ${code(spec.nodeName)}`)
+    this.#context.because(metadata.name, anyKind, () => prose`the volume must be detached from ${code(spec.nodeName)}`)
     try {
       const { csi } = (await this.#volumeOf(attachment)).spec!
       if ((await this.#capabilities()).includes(publishes))

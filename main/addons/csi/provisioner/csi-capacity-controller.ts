@@ -7,7 +7,7 @@ import { csiStorageCapacityKind } from '../../../api/kinds/storage/csi-storage-c
 import { storageClassKind } from '../../../api/kinds/storage/storage-class.ts'
 import { jsonEqual } from '../../../api/machinery/equality.ts'
 import { callCsi } from '../../../api/contracts/csi.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 import type { CsiProvisionerOptions } from './csi-provisioner-controller.ts'
 import { accessibility, binaryQuantity } from './volume-request.ts'
 
@@ -59,7 +59,11 @@ export function csiCapacityController(
             capacity: binaryQuantity(availableCapacity),
             ...(maximumVolumeSize === undefined ? {} : { maximumVolumeSize: binaryQuantity(maximumVolumeSize) }),
           }
-          because(name, 'CSIStorageCapacity', () => `the driver has ${facts.capacity} free for class ${code(name)}`)
+          because(
+            name,
+            'CSIStorageCapacity',
+            () => prose`the driver has ${facts.capacity} free for class ${code(name)}`,
+          )
           const existing = own.find((each) => jsonEqual(each.nodeTopology ?? {}, nodeTopology))
           if (!existing)
             await client.create<CSIStorageCapacity>(csiStorageCapacityKind, {
@@ -73,7 +77,7 @@ export function csiCapacityController(
           else if (existing.capacity !== facts.capacity)
             await client.update(csiStorageCapacityKind, { ...existing, ...facts })
         }
-        because(name, 'CSIStorageCapacity', () => `the driver no longer offers class ${code(name)} there`)
+        because(name, 'CSIStorageCapacity', () => prose`the driver no longer offers class ${code(name)} there`)
         for (const each of own)
           if (
             !segments.some((place) =>

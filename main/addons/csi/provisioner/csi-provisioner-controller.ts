@@ -37,7 +37,7 @@ import {
   volumeNameOf,
 } from '../../shared/external-provisioning.ts'
 import { volumeSnapshotContentKind, volumeSnapshotKind } from '../snapshots/kinds.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 import { accessibility, createRequest, provisionerFinalizer, volumeOf, withFileSystem } from './volume-request.ts'
 import { reportFailure } from '../../../api/machinery/typed-failure.ts'
 
@@ -149,7 +149,7 @@ class CsiProvisioner {
         key,
         'PersistentVolume',
         () =>
-          `claim ${code(name)} requests ${claim.spec?.resources?.requests?.['storage']} of class ${code(storageClass.metadata.name)}${source ? `, copied from ${source.kind} ${code(source.name)}` : ''}`,
+          prose`claim ${code(name)} requests ${claim.spec?.resources?.requests?.['storage']} of class ${code(storageClass.metadata.name)}${source ? prose`, copied from ${source.kind} ${code(source.name)}` : ''}`,
       )
       await client.create(persistentVolumeKind, volume).catch((error: unknown) => {
         if (!isAlreadyExists(error)) throw error
@@ -225,7 +225,7 @@ class CsiProvisioner {
       this.#context.decided(claimPrefix + keyOf(claim), {
         type: 'waits',
         object: objectKeyOf('PersistentVolumeClaim', claim),
-        saw: `claim ${code(name)} must be filled from ${source.kind} ${code(source.name)}, which ${state}`,
+        saw: prose`claim ${code(name)} must be filled from ${source.kind} ${code(source.name)}, which ${state}`,
         action: 'creates no volume yet, and tries again later',
         awaits: [objectKey(source.kind, `${namespace}/${source.name}`)],
         isFault,

@@ -22,7 +22,7 @@ import {
   type VolumeSnapshotContent,
 } from './kinds.ts'
 import { anyKind } from '../../../api/client/reconcile-record.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../text/marked-text.ts'
 
 const boundFinalizer = 'snapshot.storage.kubernetes.io/volumesnapshot-bound-protection'
 const sourceFinalizer = 'snapshot.storage.kubernetes.io/volumesnapshot-as-source-protection'
@@ -332,10 +332,10 @@ class SnapshotController {
   }
 }
 
-function snapshotReason({ metadata: { name, deletionTimestamp }, spec: { source }, status }: VolumeSnapshot): string {
-  if (deletionTimestamp) return `VolumeSnapshot ${code(name)} is being deleted`
-  if (status?.readyToUse) return `VolumeSnapshot ${code(name)} is ready to use`
+function snapshotReason({ metadata: { name, deletionTimestamp }, spec: { source }, status }: VolumeSnapshot): Prose {
+  if (deletionTimestamp) return prose`VolumeSnapshot ${code(name)} is being deleted`
+  if (status?.readyToUse) return prose`VolumeSnapshot ${code(name)} is ready to use`
   return source.persistentVolumeClaimName
-    ? `VolumeSnapshot ${code(name)} asks for a snapshot of claim ${code(source.persistentVolumeClaimName)}`
-    : `VolumeSnapshot ${code(name)} names the existing content ${code(source.volumeSnapshotContentName)}`
+    ? prose`VolumeSnapshot ${code(name)} asks for a snapshot of claim ${code(source.persistentVolumeClaimName)}`
+    : prose`VolumeSnapshot ${code(name)} names the existing content ${code(source.volumeSnapshotContentName)}`
 }

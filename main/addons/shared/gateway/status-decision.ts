@@ -2,7 +2,7 @@ import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
 import { objectKeyOf, type OwnDecision } from '../../../api/machinery/component-record.ts'
 import { jsonEqual } from '../../../api/machinery/equality.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 
 interface Conditions {
   readonly conditions?: readonly { type: string; status: string; reason?: string; message?: string }[]
@@ -30,13 +30,13 @@ export function statusDecision(
       ? {
           type: 'acts',
           object,
-          saw: `Gateway ${code(name)} is valid and names this controller’s class`,
+          saw: prose`Gateway ${code(name)} is valid and names this controller’s class`,
           action: 'makes a proxy listen on the Gateway’s ports',
         }
       : {
           type: 'acts',
           object,
-          saw: `a Gateway accepts ${kind} ${code(name)}, and its backends exist`,
+          saw: prose`a Gateway accepts ${kind} ${code(name)}, and its backends exist`,
           action: 'loads the route’s rules into the proxy',
         }
   }
@@ -44,7 +44,7 @@ export function statusDecision(
   return {
     type: 'waits',
     object,
-    saw: `${kind} ${code(name)} is not ready for traffic (${unmet.message || unmet.reason})`,
+    saw: prose`${kind} ${code(name)} is not ready for traffic (${unmet.message || unmet.reason})`,
     action: `reports the condition ${unmet.type} as ${unmet.status}`,
     awaits,
     // A Gateway is not programmed until its proxy has started.

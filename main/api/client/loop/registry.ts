@@ -1,3 +1,4 @@
+import type { Prose } from '../../../text/marked-text.ts'
 import type { KubeObject } from '../../machinery/object.ts'
 import type { Loop } from './loop.ts'
 
@@ -15,7 +16,7 @@ export interface StepRecorder {
   isCurrent(): boolean
   read(kind: KindName, objects: readonly KubeObject[]): void
   /** Adds a sentence to the step's reason. */
-  readonly explain: (sentence: string) => void
+  readonly explain: (sentence: Prose) => void
   changedRules(text: string): void
   failed(error: unknown): void
   requeued(afterMs: number): void

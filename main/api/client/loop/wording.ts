@@ -1,6 +1,6 @@
 /** Helpers for the sentences in which loops give their reasons. */
 import { proseList } from '../../machinery/prose-list.ts'
-import { code, unmarked } from '../../../text/marked-text.ts'
+import { code, prose, unmarked, type Prose } from '../../../text/marked-text.ts'
 
 export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
 
@@ -10,11 +10,11 @@ export const seconds = (durationMs: number): string => `${Math.round(durationMs 
 export const sizeText = (quantity: string): string => quantity.replace(/^([\d.]+)([KMGT]i?)$/, '$1 $2B')
 
 /** Words a marked reason for the debugger, which shows plain text. */
-export const reasonSentence = (reason: string, action?: string): string =>
-  unmarked(`${reason.charAt(0).toUpperCase()}${reason.slice(1)}${action ? `, so it ${action}` : ''}.`)
+export const reasonSentence = (reason: string, action?: Prose): string =>
+  unmarked(prose`${reason.charAt(0).toUpperCase()}${reason.slice(1)}${action ? prose`, so it ${action}` : ''}.`)
 
 /** Lists the objects' names, each marked as code. */
-export const namesOf = (objects: readonly { readonly metadata: { readonly name: string } }[]): string =>
+export const namesOf = (objects: readonly { readonly metadata: { readonly name: string } }[]): Prose =>
   proseList(objects.map(({ metadata }) => code(metadata.name)))
 
 export const goneReason = (kind: string): string => `The ${kind} is no longer in the cache, so there is nothing to do.`

@@ -1,4 +1,4 @@
-import { code } from '../../../text/marked-text.ts'
+import { code, joined, prose, type Prose } from '../../../text/marked-text.ts'
 import { proseList } from '../../machinery/prose-list.ts'
 import type { PolicyRule, RbacSubject } from '../../generated/types.ts'
 import { appliesIn, bindingKindOf, type Grant, type Grants } from './grants.ts'
@@ -11,14 +11,14 @@ export interface NearestRule {
   /** Absent if the binding's role does not exist. */
   readonly rule: PolicyRule | undefined
   /** Marked text: "Role `reader` grants `get`, not `list`." */
-  readonly sentence: string
+  readonly sentence: Prose
   /** The field that differs. The path is empty if the request needs a rule of its own. */
   readonly edit: { readonly in: 'role' | 'binding'; readonly path: readonly (string | number)[] }
 }
 
 interface Difference {
   readonly distance: number
-  readonly text: string
+  readonly text: Prose
   /** The rule's field, or undefined for the binding's namespace. */
   readonly field: keyof PolicyRule | undefined
 }
@@ -35,7 +35,7 @@ export function nearestRule(grants: Grants, user: Identity, request: AccessReque
     distance: number,
     grant: Grant,
     rule: PolicyRule | undefined,
-    sentence: string,
+    sentence: Prose,
     edit: NearestRule['edit'],
   ): void => {
     if (distance >= least) return
@@ -43,14 +43,14 @@ export function nearestRule(grants: Grants, user: Identity, request: AccessReque
     nearest = { grant, rule, sentence, edit }
   }
   for (const grant of grants.of(user)) {
-    const role = `${grant.roleRef.kind} ${code(grant.roleRef.name)}`
+    const role = prose`${grant.roleRef.kind} ${code(grant.roleRef.name)}`
     const rules = grants.rulesOf(grant)
     if (!rules && appliesIn(grant, request.namespace))
       consider(
         distances.missingRole,
         grant,
         undefined,
-        `${bindingText(grant)} refers to ${role}, which does not exist.`,
+        prose`${bindingText(grant)} refers to ${role}, which does not exist.`,
         { in: 'binding', path: ['roleRef', 'name'] },
       )
     for (const [index, rule] of (rules ?? []).entries()) {
@@ -61,7 +61,10 @@ export function nearestRule(grants: Grants, user: Identity, request: AccessReque
           distance,
           grant,
           rule,
-          `${role} ${found.map(({ text }) => text).join(', and ')}.`,
+          prose`${role} ${joined(
+            found.map(({ text }) => text),
+            ', and ',
+          )}.`,
           editOf(found, index),
         )
     }
@@ -71,7 +74,7 @@ export function nearestRule(grants: Grants, user: Identity, request: AccessReque
   for (const grant of grants.all) {
     const rule = grant.subject.name.toLowerCase() === name && grants.allowingRule(grant, request)
     if (!rule) continue
-    const sentence = `${bindingText(grant)} grants it to ${subjectText(grant.subject)}, not to ${subjectText(own)}.`
+    const sentence = prose`${bindingText(grant)} grants it to ${subjectText(grant.subject)}, not to ${subjectText(own)}.`
     consider(distances.field, grant, rule, sentence, { in: 'binding', path: ['subjects'] })
   }
   return nearest
@@ -90,7 +93,7 @@ function differences(grant: Grant, rule: PolicyRule, request: AccessRequest): Di
   const targets = isResource ? rule.resources : rule.nonResourceURLs
   if (!targets?.length) return []
   const found: Difference[] = []
-  const add = (field: Difference['field'], text: string, distance = distances.field): void =>
+  const add = (field: Difference['field'], text: Prose, distance = distances.field): void =>
     void found.push({ distance, text, field })
   const targetField = isResource ? 'resources' : 'nonResourceURLs'
   const matches = isResource
@@ -101,23 +104,26 @@ function differences(grant: Grant, rule: PolicyRule, request: AccessRequest): Di
   // Everyone has the discovery roles, which say nothing about what this user was meant to do.
   if (!isRelated && grant.subject.kind === 'Group' && isUniversalGroup(grant.subject.name)) return []
 
-  if (!has(rule.verbs, verb)) add('verbs', `grants ${listed(rule.verbs)}, not ${code(verb)}`)
+  if (!has(rule.verbs, verb)) add('verbs', prose`grants ${listed(rule.verbs)}, not ${code(verb)}`)
   const wanted = !isResource ? request.path : subresource ? `${resource}/${subresource}` : resource
-  if (!isRelated) add(targetField, `covers ${listed(targets)}, not ${code(wanted)}`, distances.otherResource)
-  else if (!matches) add(targetField, `covers ${listed(similar)}, not ${code(wanted)}`)
+  if (!isRelated) add(targetField, prose`covers ${listed(targets)}, not ${code(wanted)}`, distances.otherResource)
+  else if (!matches) add(targetField, prose`covers ${listed(similar)}, not ${code(wanted)}`)
   if (isResource && isRelated) {
     if (!has(rule.apiGroups, group))
-      add('apiGroups', `names ${proseList((rule.apiGroups ?? []).map(groupText), listedMax)}, not ${groupText(group)}`)
+      add(
+        'apiGroups',
+        prose`names ${proseList((rule.apiGroups ?? []).map(groupText), listedMax)}, not ${groupText(group)}`,
+      )
     if (!nameMatches(rule, name))
       add(
         'resourceNames',
-        `covers only ${code(resource)} named ${listed(rule.resourceNames ?? [])}, not ${name ? code(name) : 'all of them'}`,
+        prose`covers only ${code(resource)} named ${listed(rule.resourceNames ?? [])}, not ${name ? code(name) : 'all of them'}`,
       )
   }
   if (!appliesIn(grant, namespace))
     add(
       undefined,
-      `is bound in namespace ${code(grant.namespace)}, not ${namespace ? `in ${code(namespace)}` : 'cluster-wide'}`,
+      prose`is bound in namespace ${code(grant.namespace)}, not ${namespace ? prose`in ${code(namespace)}` : 'cluster-wide'}`,
     )
   return found
 }
@@ -130,9 +136,10 @@ const stem = (resource: string): string =>
     .toLowerCase()
     .replace(/[eisy]+$/, '')
 
-const listed = (values: readonly string[]): string => proseList(values.map(code), listedMax)
+const listed = (values: readonly string[]): Prose => proseList(values.map(code), listedMax)
 
-const groupText = (group: string): string => (group ? `API group ${code(group)}` : `the core API group (${code('""')})`)
+const groupText = (group: string): Prose =>
+  group ? prose`API group ${code(group)}` : prose`the core API group (${code('""')})`
 
 export function subjectOf(user: Identity): RbacSubject {
   if (!user.name.startsWith(serviceAccountPrefix)) return { kind: 'User', name: user.name }
@@ -140,10 +147,10 @@ export function subjectOf(user: Identity): RbacSubject {
   return { kind: 'ServiceAccount', namespace, name }
 }
 
-export function subjectText({ kind, namespace, name }: RbacSubject): string {
-  return `${kind} ${code(kind === 'ServiceAccount' ? `${namespace}/${name}` : name)}`
+export function subjectText({ kind, namespace, name }: RbacSubject): Prose {
+  return prose`${kind} ${code(kind === 'ServiceAccount' ? `${namespace}/${name}` : name)}`
 }
 
-export function bindingText(grant: Grant): string {
-  return `${bindingKindOf(grant)} ${code(grant.namespace ? `${grant.namespace}/${grant.binding}` : grant.binding)}`
+export function bindingText(grant: Grant): Prose {
+  return prose`${bindingKindOf(grant)} ${code(grant.namespace ? `${grant.namespace}/${grant.binding}` : grant.binding)}`
 }

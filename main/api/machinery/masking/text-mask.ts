@@ -1,4 +1,5 @@
 /** Masks known secret values in text. It works on fragments, so it holds for a text that was already cut. */
+import { withMarks, type Prose, type SameText } from '../../../text/marked-text.ts'
 import { commonWords } from './common-words.ts'
 import { folded } from './readings.ts'
 import { fragmentLength, type Run, type ValueIndex } from './value-index.ts'
@@ -6,7 +7,7 @@ import { fragmentLength, type Run, type ValueIndex } from './value-index.ts'
 export const mask = '••••••'
 
 /** Returns the same text if it has no secret value. */
-export type TextMask = (text: string) => string
+export type TextMask = <T extends Prose>(text: T) => SameText<T>
 
 interface PublicNames {
   readonly joined: string
@@ -58,7 +59,8 @@ function withWholeWords(run: Run, text: string, index: ValueIndex): Run[] {
 /** `names` are those that the screen shows anyway. They are read only if a text has a part of a value. */
 export function textMask(indexes: readonly ValueIndex[], names: () => readonly string[], shown = mask): TextMask {
   let known: PublicNames | undefined
-  return (text) => {
+  return (words) => {
+    const text = withMarks(words)
     const runs = indexes.flatMap((index) =>
       index
         .runsIn(text)

@@ -1,14 +1,14 @@
 /** What Helm decides during a release, in a story's words. */
 import { objectKey, type OwnDecision } from '../../../api/machinery/component-record.ts'
 import { proseList } from '../../../api/machinery/prose-list.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../text/marked-text.ts'
 import type { Resource } from './cluster.ts'
 import type { Release } from './release.ts'
 
 type Key = OwnDecision['object']
 
 const resourceKey = ({ kind, namespace, name }: Resource): Key => `${kind}/${namespace}/${name}`
-const title = ({ kind, name }: Resource): string => `${kind} ${code(name)}`
+const title = ({ kind, name }: Resource): Prose => prose`${kind} ${code(name)}`
 /** The Secret that stores the revision. */
 const releaseKey = ({ namespace, name, version }: Release): Key =>
   objectKey('Secret', `${namespace}/sh.helm.release.v1.${name}.v${version}`)
@@ -16,7 +16,7 @@ const releaseKey = ({ namespace, name, version }: Release): Key =>
 /** `event` is such as `pre-install`. */
 export function runsHook(resource: Resource, event: string): OwnDecision {
   const object = resourceKey(resource)
-  const saw = `${title(resource)} is a ${code(event)} hook`
+  const saw = prose`${title(resource)} is a ${code(event)} hook`
   const when = event.startsWith('pre-')
     ? ' before the rest of the release'
     : event === 'test'
@@ -30,7 +30,7 @@ export function runsHook(resource: Resource, event: string): OwnDecision {
 export const hookFailed = (resource: Resource, event: string): OwnDecision => ({
   type: 'gives-up',
   object: resourceKey(resource),
-  saw: `the ${code(event)} hook ${title(resource)} has not succeeded`,
+  saw: prose`the ${code(event)} hook ${title(resource)} has not succeeded`,
   action: 'does not continue past the hook',
   isFault: true,
 })
@@ -38,14 +38,14 @@ export const hookFailed = (resource: Resource, event: string): OwnDecision => ({
 export const deletesHook = (resource: Resource, policy: string): OwnDecision => ({
   type: 'acts',
   object: resourceKey(resource),
-  saw: `the hook ${title(resource)} has the delete policy ${code(policy)}`,
+  saw: prose`the hook ${title(resource)} has the delete policy ${code(policy)}`,
   action: policy === 'before-hook-creation' ? 'deletes the hook of the last run' : 'deletes the hook',
 })
 
 export const waitsForRelease = (release: Release, pending: readonly Resource[]): OwnDecision => ({
   type: 'waits',
   object: releaseKey(release),
-  saw: `the command asks to wait, and ${proseList(pending.map(title))} ${pending.length === 1 ? 'is' : 'are'} not ready`,
+  saw: prose`the command asks to wait, and ${proseList(pending.map(title))} ${pending.length === 1 ? 'is' : 'are'} not ready`,
   action: 'waits before it marks the release as deployed',
   awaits: pending.map(resourceKey),
 })
@@ -53,7 +53,7 @@ export const waitsForRelease = (release: Release, pending: readonly Resource[]):
 export const timesOut = (release: Release, pending: readonly Resource[], timeoutMs: number): OwnDecision => ({
   type: 'gives-up',
   object: releaseKey(release),
-  saw: `${proseList(pending.map(title))} did not become ready within the timeout of ${timeoutMs / 1_000} s`,
+  saw: prose`${proseList(pending.map(title))} did not become ready within the timeout of ${timeoutMs / 1_000} s`,
   action: 'stops waiting',
   isFault: true,
 })
@@ -61,15 +61,15 @@ export const timesOut = (release: Release, pending: readonly Resource[], timeout
 export const keepsResource = (resource: Resource): OwnDecision => ({
   type: 'keeps',
   object: resourceKey(resource),
-  saw: `${title(resource)} has the annotation ${code('helm.sh/resource-policy: keep')}`,
-  action: `does not delete ${title(resource)}`,
+  saw: prose`${title(resource)} has the annotation ${code('helm.sh/resource-policy: keep')}`,
+  action: prose`does not delete ${title(resource)}`,
 })
 
 /** Without `deployed`, it was the first install. */
 export const undoesRelease = (failed: Release, deployed?: Release): OwnDecision => ({
   type: 'gives-up',
   object: releaseKey(failed),
-  saw: `revision ${failed.version} of release ${code(failed.name)} has failed, and ${code('--rollback-on-failure')} (or ${code('--atomic')}) is set`,
+  saw: prose`revision ${failed.version} of release ${code(failed.name)} has failed, and ${code('--rollback-on-failure')} (or ${code('--atomic')}) is set`,
   action: deployed ? `rolls back to revision ${deployed.version}` : 'uninstalls the release',
   isFault: true,
 })
@@ -79,7 +79,7 @@ export const reusesValues = (from: Release, flag: string | undefined): OwnDecisi
   type: 'reuses',
   object: releaseKey(from),
   isMinor: true,
-  saw: flag ? `${code(`--${flag}`)} is set` : 'the upgrade sets no values',
+  saw: flag ? prose`${code(`--${flag}`)} is set` : 'the upgrade sets no values',
   action: `reuses the values of revision ${from.version}`,
 })
 

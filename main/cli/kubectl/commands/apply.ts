@@ -15,7 +15,7 @@ import { describeTarget, fetchTarget, filesGiven, visitInfos, type Info } from '
 import { isMissing, untilDeleted, untilNameIsFree } from '../resources/watch-until.ts'
 import { dryRunFlag, dryRunOf, fieldManagerFlag, validateFlag, validationOf, type DryRun } from '../settings.ts'
 import { withSource, withPrefix } from '../status-error-text.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 import { propagationOf } from './delete.ts'
 import { editLastAppliedCommand, setLastAppliedCommand, viewLastAppliedCommand } from './apply-last-applied.ts'
 import { recorded, recordFlag } from '../record.ts'
@@ -181,8 +181,8 @@ async function run(context: CommandContext): Promise<void> {
         context.factory.connector.machine.decided?.({
           type: 'acts',
           object: objectKeyOf(kind, { metadata: info }),
-          saw: `${kind} ${code(info.name)} was applied earlier${selector ? `, matches ${code(selector)}` : ''} and is not in any of the manifests`,
-          action: `deletes (prunes) ${kind} ${code(info.name)}`,
+          saw: prose`${kind} ${code(info.name)} was applied earlier${selector ? prose`, matches ${code(selector)}` : ''} and is not in any of the manifests`,
+          action: prose`deletes (prunes) ${kind} ${code(info.name)}`,
         })
       if (dryRun !== 'client')
         await deleteObject(context, info, {

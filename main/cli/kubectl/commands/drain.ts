@@ -15,7 +15,7 @@ import { isMissing, uncaught, watchUntil } from '../resources/watch-until.ts'
 import { dryRunFlag, dryRunOf, type DryRun } from '../settings.ts'
 import { missingTypesText } from '../resources/selection.ts'
 import { withMistake, wrongArguments } from '../../common/mistake.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 import { labelled } from '../../common/marks/labelled.ts'
 import { nodeType } from '../../common/marks/meanings.ts'
 import { joined } from '../../common/marks/printed.ts'
@@ -226,7 +226,7 @@ function evictsNothing(node: string, pods: readonly Pod[], selector: string | un
   return {
     type: 'acts',
     object: objectKey('Node', node),
-    saw: `node ${code(node)} has ${found}${selector ? ` with ${code(selector)}` : ''}`,
+    saw: prose`node ${code(node)} has ${found}${selector ? prose` with ${code(selector)}` : ''}`,
     action: 'evicts nothing',
   }
 }

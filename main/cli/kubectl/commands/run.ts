@@ -9,7 +9,7 @@ import { objectOutputFlags, operationPrinter } from '../printing/output.ts'
 import { createObject, deleteObject } from '../resources/objects.ts'
 import { filenameFlags } from '../resources/selection.ts'
 import { dryRunFlag, dryRunOf, fieldManagerFlag, saveConfigFlag } from '../settings.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 import { parsePairs } from './set/pairs.ts'
 import { inStructOrder } from '../typed.ts'
 import { attachOrShowLog, isTerminated, isReadyOrTerminated, showLog, waitForPod } from '../pods/attach-when-running.ts'
@@ -292,7 +292,7 @@ async function remove(context: CommandContext, created: readonly KubeObject[]): 
       type: 'acts',
       object: objectKey(object.kind!, `${namespace}/${name}`),
       saw: 'the session has ended, and `--rm` is set',
-      action: `removes ${object.kind} ${code(name)}`,
+      action: prose`removes ${object.kind} ${code(name)}`,
     })
     await deleteObject(context, target, {
       propagationPolicy: propagationOf(context),

@@ -19,7 +19,7 @@ import type { Process, Program } from '../../../kernel/machine.ts'
 import type { Endpoint } from '../../../kernel/network/connection.ts'
 import { instanceIdOf, type Instance, type NodeGroup } from '../cloud-api.ts'
 import { cloudClient, type Cloud } from '../cloud-client.ts'
-import { code, literal } from '../../../text/marked-text.ts'
+import { code, literal, prose } from '../../../text/marked-text.ts'
 import { statusText } from './autoscaler-status.ts'
 import { keepsNode } from './keep-decision.ts'
 import { isOfDaemonSet, unremovableReason } from './scale-down.ts'
@@ -240,7 +240,7 @@ export class Autoscaler {
         this.#decided({
           type: 'waits',
           object: objectKeyOf('Pod', pod),
-          saw: `no node group can add a node that fits Pod ${code(pod.metadata.name)} (${literal(why)})`,
+          saw: prose`no node group can add a node that fits Pod ${code(pod.metadata.name)} (${literal(why)})`,
           action: 'adds no node',
         })
       this.#events.event(pod, 'Normal', 'NotTriggerScaleUp', `pod didn't trigger scale-up: ${why}`)
@@ -252,8 +252,8 @@ export class Autoscaler {
     this.#decided({
       type: 'acts',
       object: objectKeyOf('Pod', schedulable[0]!),
-      saw: `${schedulable.length === 1 ? 'Pod' : 'Pods'} ${namesOf(schedulable)} ${schedulable.length === 1 ? 'is' : 'are'} Pending and would fit on a new node`,
-      action: `asks the cloud to grow node group ${code(group.name)} from ${group.target} to ${counted(size, 'node')}`,
+      saw: prose`${schedulable.length === 1 ? 'Pod' : 'Pods'} ${namesOf(schedulable)} ${schedulable.length === 1 ? 'is' : 'are'} Pending and would fit on a new node`,
+      action: prose`asks the cloud to grow node group ${code(group.name)} from ${group.target} to ${counted(size, 'node')}`,
       others: schedulable.slice(1, podsNamedMax).map((pod) => objectKeyOf('Pod', pod)),
     })
     await this.#cloud.resizeNodeGroup(group.name, size).catch((error: Error) => {
@@ -345,7 +345,7 @@ export class Autoscaler {
       this.#decided({
         type: 'waits',
         object: objectKey('Node', node),
-        saw: `node ${code(node)} is less than half used, and its pods would fit elsewhere`,
+        saw: prose`node ${code(node)} is less than half used, and its pods would fit elsewhere`,
         action: `waits ${seconds(this.#scaleDownMs)} before it removes the node`,
       })
     }
@@ -358,7 +358,7 @@ export class Autoscaler {
       this.#decided({
         type: 'acts',
         object: objectKeyOf('Node', node),
-        saw: `node ${code(node.metadata.name)} has not been needed for ${seconds(this.#scaleDownMs)}`,
+        saw: prose`node ${code(node.metadata.name)} has not been needed for ${seconds(this.#scaleDownMs)}`,
         action: 'drains the node and asks the cloud to delete its instance',
       })
       void this.#remove(node).finally(() => this.#deleting.delete(node.metadata.name))

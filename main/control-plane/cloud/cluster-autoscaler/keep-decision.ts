@@ -1,7 +1,7 @@
 import type { Node, Pod, PodDisruptionBudget } from '../../../api/generated/types.ts'
 import { objectKeyOf, type OwnDecision } from '../../../api/machinery/component-record.ts'
 import type { NodeGroup } from '../cloud-api.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../text/marked-text.ts'
 import { drainBlocker, utilizationOf } from './scale-down.ts'
 
 const podObstacles: Readonly<Record<string, string>> = {
@@ -22,16 +22,20 @@ export function keepsNode(
 ): OwnDecision {
   const { name } = node.metadata
   const object = objectKeyOf('Node', node)
-  const keeps = { type: 'keeps', action: `keeps node ${code(name)}` } as const
+  const keeps = { type: 'keeps', action: prose`keeps node ${code(name)}` } as const
   const pod = pods.find((each) => drainBlocker(each, budgets) === reason)
   if (pod) {
-    const saw = `${code(name)} is less than half used, but its Pod ${code(pod.metadata.name)} ${podObstacles[reason]}`
+    const saw = prose`${code(name)} is less than half used, but its Pod ${code(pod.metadata.name)} ${podObstacles[reason]}`
     return { ...keeps, object: objectKeyOf('Pod', pod), others: [object], saw }
   }
-  const obstacles: Readonly<Record<string, string>> = {
-    NodeGroupMinSizeReached: `node group ${code(group.name)} must keep its minimum size of ${group.min}`,
-    ScaleDownDisabledAnnotation: `${code(name)} has the annotation ${code('scale-down-disabled=true')}`,
-    NotUnderutilized: `pods request ${Math.round(100 * utilizationOf(node, pods))}% of node ${code(name)}, and only a node below 50% is removed`,
+  const obstacles: Readonly<Record<string, Prose>> = {
+    NodeGroupMinSizeReached: prose`node group ${code(group.name)} must keep its minimum size of ${group.min}`,
+    ScaleDownDisabledAnnotation: prose`${code(name)} has the annotation ${code('scale-down-disabled=true')}`,
+    NotUnderutilized: prose`pods request ${Math.round(100 * utilizationOf(node, pods))}% of node ${code(name)}, and only a node below 50% is removed`,
   }
-  return { ...keeps, object, saw: obstacles[reason] ?? `the pods of ${code(name)} would not fit on the other nodes` }
+  return {
+    ...keeps,
+    object,
+    saw: obstacles[reason] ?? prose`the pods of ${code(name)} would not fit on the other nodes`,
+  }
 }

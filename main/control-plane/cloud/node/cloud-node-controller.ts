@@ -7,7 +7,7 @@ import type { Instance } from '../cloud-api.ts'
 import { instanceIdOf } from '../cloud-api.ts'
 import { untracked, type TrackAction } from '../action-log.ts'
 import type { Cloud } from '../cloud-client.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 
 /**
  * A kubelet with --cloud-provider=external registers with this taint, which blocks scheduling until the node is
@@ -67,7 +67,7 @@ export function cloudNodeController(cloud: Cloud, track: TrackAction = untracked
         because(
           name,
           'Node',
-          () => `the instance of ${code(name)} is in ${code(instance.zone)}, at ${code(instance.address)}`,
+          () => prose`the instance of ${code(name)} is in ${code(instance.zone)}, at ${code(instance.address)}`,
         )
         const addresses = addressesOf(instance)
         if (!semanticEqual(node.status?.addresses ?? [], addresses))

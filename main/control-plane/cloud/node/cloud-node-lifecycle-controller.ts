@@ -5,7 +5,7 @@ import { conditionOf } from '../../../api/machinery/conditions.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
 import { untracked, type TrackAction } from '../action-log.ts'
 import type { Cloud } from '../cloud-client.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 import { instanceOf } from './cloud-node-controller.ts'
 
 export const shutdownTaint = 'node.cloudprovider.kubernetes.io/shutdown'
@@ -34,7 +34,7 @@ export function cloudNodeLifecycleController(cloud: Cloud, track: TrackAction = 
         const node = nodes.get(undefined, name)
         if (!node) return undefined
         if (isReady(node)) {
-          because(name, 'Node', () => `node ${code(name)} is Ready again`)
+          because(name, 'Node', () => prose`node ${code(name)} is Ready again`)
           if (hasShutdownTaint(node))
             await track(
               { kind: 'node', key: name, operation: 'PATCH node', reason: `Node ${name} was Ready again` },
@@ -44,7 +44,11 @@ export function cloudNodeLifecycleController(cloud: Cloud, track: TrackAction = 
           return undefined
         }
         const instance = await instanceOf(cloud, node)
-        because(name, 'Node', () => `the cloud reports the instance of ${code(name)} as ${instance?.state ?? 'gone'}`)
+        because(
+          name,
+          'Node',
+          () => prose`the cloud reports the instance of ${code(name)} as ${instance?.state ?? 'gone'}`,
+        )
         if (!instance) {
           process.journal.info('Deleting node since it is no longer present in cloud provider', { node: name })
           events.event(

@@ -7,7 +7,7 @@ import type { Route } from '../cloud-api.ts'
 import { untracked, type TrackAction } from '../action-log.ts'
 import type { Cloud } from '../cloud-client.ts'
 import { inRanges } from '../provider/source-ranges.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 
 const oneKey = 'routes'
 const resyncMs = 300_000
@@ -108,7 +108,7 @@ export function routeController(
         because(
           oneKey,
           'Node',
-          () => `the node’s pod range ${code(rangesOf(node)[0])} has ${created ? 'a' : 'no'} route`,
+          () => prose`the node’s pod range ${code(rangesOf(node)[0])} has ${created ? 'a' : 'no'} route`,
         )
         const time = formatTime(process.clock.now())
         const conditions = withCondition(node.status?.conditions, condition, time).filter(

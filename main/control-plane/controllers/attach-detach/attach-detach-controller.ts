@@ -35,7 +35,7 @@ import {
   multiAttachMessage,
   uniqueVolumeName,
 } from './attachable.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 import { AttachAttempts } from './attach-attempts.ts'
 import { reportFailure } from '../../../api/machinery/typed-failure.ts'
 import { counted } from '../../../api/client/loop/wording.ts'
@@ -254,7 +254,7 @@ class AttachDetachController {
           this.#context.decided(nodeName, {
             type: 'waits',
             object: objectKeyOf('VolumeAttachment', attachment),
-            saw: `node ${code(nodeName)} is not Ready and has not confirmed that it unmounted volume ${code(attachment.spec.source.persistentVolumeName)}`,
+            saw: prose`node ${code(nodeName)} is not Ready and has not confirmed that it unmounted volume ${code(attachment.spec.source.persistentVolumeName)}`,
             action: `waits ${maxWaitForUnmountMs / 60_000} minutes before it detaches the volume by force`,
             awaits: [`Node//${nodeName}`],
           })
@@ -276,7 +276,7 @@ class AttachDetachController {
             nodeName,
             'VolumeAttachment',
             () =>
-              `no pod on ${code(nodeName)} needs the volume${forced && isInUse ? ', and the unhealthy node cannot unmount it' : ''}`,
+              prose`no pod on ${code(nodeName)} needs the volume${forced && isInUse ? ', and the unhealthy node cannot unmount it' : ''}`,
           )
           await this.#detach(attachment)
         }
@@ -287,7 +287,7 @@ class AttachDetachController {
         this.#context.because(
           nodeName,
           'VolumeAttachment',
-          () => `Pod ${code(user.pods[0]?.metadata.name)} on ${code(nodeName)} needs the volume`,
+          () => prose`Pod ${code(user.pods[0]?.metadata.name)} on ${code(nodeName)} needs the volume`,
         )
         await attempt(() => this.#attach(user.volume, nodeName))
       }
@@ -425,7 +425,7 @@ class AttachDetachController {
     this.#context.because(
       node.metadata.name,
       'Node',
-      () => `node ${code(node.metadata.name)} has ${counted(next.length, 'attached volume')}`,
+      () => prose`node ${code(node.metadata.name)} has ${counted(next.length, 'attached volume')}`,
     )
     const status = { volumesAttached: next.length > 0 ? next : null }
     this.#nodes.wrote(
@@ -481,8 +481,8 @@ class AttachDetachController {
       this.#context.decided(nodeName, {
         type: 'waits',
         object: objectKeyOf('Pod', pod),
-        saw: `volume ${code(volume.metadata.name)} can be attached to only one node, and is still attached to ${code(elsewhere[0]!.spec.nodeName)}`,
-        action: `waits before it attaches the volume to ${code(nodeName)} (Multi-Attach error)`,
+        saw: prose`volume ${code(volume.metadata.name)} can be attached to only one node, and is still attached to ${code(elsewhere[0]!.spec.nodeName)}`,
+        action: prose`waits before it attaches the volume to ${code(nodeName)} (Multi-Attach error)`,
         awaits: [
           ...others.map((other) => objectKeyOf('Pod', other)),
           ...elsewhere.map((each) => objectKeyOf('VolumeAttachment', each)),

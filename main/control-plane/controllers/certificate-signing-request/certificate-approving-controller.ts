@@ -8,7 +8,7 @@ import { formatTime } from '../../../api/machinery/time.ts'
 import { recognized } from '../../../api/kinds/certificates/signers.ts'
 import { errorMessage } from '../../../kernel/thrown.ts'
 import { objectKeyOf } from '../../../api/machinery/component-record.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 
 /**
  * Approves kubelet client CSRs whose requester passes a SubjectAccessReview. Follows
@@ -64,7 +64,7 @@ export const certificateApprovingController = defineController({
         because(
           name,
           'CertificateSigningRequest',
-          () => `${code(csr.spec.username)} is authorized to request ${subresource} certificates`,
+          () => prose`${code(csr.spec.username)} is authorized to request ${subresource} certificates`,
         )
         const approved = {
           type: 'Approved',
@@ -86,8 +86,8 @@ export const certificateApprovingController = defineController({
         object,
         saw:
           kinds.length > 0
-            ? `${code(csr.spec.username)} is not authorized to have a kubelet’s certificate approved`
-            : `CertificateSigningRequest ${code(name)} is not for a kubelet’s client certificate, the only kind that is approved automatically`,
+            ? prose`${code(csr.spec.username)} is not authorized to have a kubelet’s certificate approved`
+            : prose`CertificateSigningRequest ${code(name)} is not for a kubelet’s client certificate, the only kind that is approved automatically`,
         action: 'leaves the request Pending for an administrator',
         awaits: kinds.length > 0 ? [object, 'ClusterRoleBinding//*'] : [object],
       })

@@ -5,7 +5,7 @@ import { parseCertificateRequest } from '../../../api/kinds/certificates/certifi
 import { quote } from '../../../api/machinery/go-text.ts'
 import { formatTime } from '../../../api/machinery/time.ts'
 import { errorMessage } from '../../../kernel/thrown.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 import { issue, type CertificateAuthority } from './certificate.ts'
 import { durationMs, validateForSigner, signerNames } from '../../../api/kinds/certificates/signers.ts'
 
@@ -43,8 +43,8 @@ export function certificateSigningController(
         const rejection = validateForSigner(signerName, parsed, usages)
         because(name, 'CertificateSigningRequest', () =>
           rejection === undefined
-            ? `the request is approved for signer ${code(signerName)}`
-            : `the request breaks the rules of signer ${code(signerName)}`,
+            ? prose`the request is approved for signer ${code(signerName)}`
+            : prose`the request breaks the rules of signer ${code(signerName)}`,
         )
         if (rejection !== undefined) {
           const time = formatTime(now)

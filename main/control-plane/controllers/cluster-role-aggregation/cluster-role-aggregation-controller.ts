@@ -3,7 +3,7 @@ import { aggregatedRules } from '../../../api/kinds/rbac/aggregation.ts'
 import { clusterRoleKind } from '../../../api/kinds/rbac/cluster-role.ts'
 import { semanticEqual } from '../../../api/machinery/equality.ts'
 import { counted } from '../../../api/client/loop/wording.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 
 /** Sets the rules of ClusterRoles that have an aggregationRule. Follows pkg/controller/clusterroleaggregation. */
 export const clusterRoleAggregationController = defineController({
@@ -25,7 +25,7 @@ export const clusterRoleAggregationController = defineController({
       because(
         name,
         'ClusterRole',
-        () => `the roles that ClusterRole ${code(name)} selects have ${counted(rules.length, 'rule')}`,
+        () => prose`the roles that ClusterRole ${code(name)} selects have ${counted(rules.length, 'rule')}`,
       )
       const applied = { apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'ClusterRole', metadata: { name }, rules }
       await client.patch(clusterRoleKind, name, undefined, 'apply', applied, {

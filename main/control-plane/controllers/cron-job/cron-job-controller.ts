@@ -25,7 +25,7 @@ import {
 import { counted } from '../../../api/client/loop/wording.ts'
 import { runsBetween } from '../../../api/workloads/cron-job/missed-runs.ts'
 import { isNeverDue, scheduleTimeText, skipsRuns, staysSuspended, waitsForActiveJobs } from './decisions.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../text/marked-text.ts'
 
 /** Creates Jobs on a schedule. Follows ControllerV2 in pkg/controller/cronjob. */
 export const cronJobController = defineController({
@@ -231,7 +231,7 @@ class CronJobs {
       return outcome
     }
     const step = planRun(cronJob, status, at, now)
-    const due = `the schedule ${code(spec.schedule)} was due at ${scheduleTimeText(at)}`
+    const due = prose`the schedule ${code(spec.schedule)} was due at ${scheduleTimeText(at)}`
     if (step === 'missed') {
       this.#reportSkipped(cronJob, schedule, at + 1)
       events.event(cronJob, 'Warning', 'MissSchedule', `Missed scheduled time to start a job: ${rfc1123(at)}`)
@@ -250,7 +250,7 @@ class CronJobs {
     }
 
     if (step === 'replace') {
-      this.#context.because(keyOf(cronJob), 'Job', () => `${due}, and ${code('concurrencyPolicy')} is Replace`)
+      this.#context.because(keyOf(cronJob), 'Job', () => prose`${due}, and ${code('concurrencyPolicy')} is Replace`)
       await this.#deleteActive(cronJob, status)
     }
     this.#context.because(keyOf(cronJob), 'Job', () => due)
@@ -333,7 +333,7 @@ class CronJobs {
     this.#context.because(
       key,
       'CronJob',
-      () => `CronJob ${code(cronJob.metadata.name)} has ${counted(active?.length ?? 0, 'active Job')}`,
+      () => prose`CronJob ${code(cronJob.metadata.name)} has ${counted(active?.length ?? 0, 'active Job')}`,
     )
     this.#written.set(key, {
       from,
@@ -342,10 +342,10 @@ class CronJobs {
   }
 }
 
-function historyReason({ spec }: CronJob, job: Job, jobs: readonly Job[]): string {
+function historyReason({ spec }: CronJob, job: Job, jobs: readonly Job[]): Prose {
   const field = outcomeOf(job) === 'Failed' ? 'failedJobsHistoryLimit' : 'successfulJobsHistoryLimit'
   const alike = jobs.filter((each) => outcomeOf(each) === outcomeOf(job))
-  return `the CronJob has ${counted(alike.length, outcomeOf(job) === 'Failed' ? 'failed Job' : 'successful Job')}, and its ${code(field)} is ${spec[field]}`
+  return prose`the CronJob has ${counted(alike.length, outcomeOf(job) === 'Failed' ? 'failed Job' : 'successful Job')}, and its ${code(field)} is ${spec[field]}`
 }
 
 function remove(status: CronJobStatus, uid: string | undefined): void {

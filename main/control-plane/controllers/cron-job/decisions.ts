@@ -4,7 +4,7 @@ import type { CronJob, ObjectReference } from '../../../api/generated/types.ts'
 import { objectKeyOf, type OwnDecision } from '../../../api/machinery/component-record.ts'
 import { formatTime } from '../../../api/machinery/time.ts'
 import { countedRunsMax } from '../../../api/workloads/cron-job/missed-runs.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 
 export const scheduleTimeText = (at: number): string => `${formatTime(at).slice(11, 16)} UTC`
 
@@ -13,7 +13,7 @@ export function staysSuspended(cronJob: CronJob): OwnDecision {
   return {
     type: 'waits',
     object,
-    saw: `CronJob ${code(cronJob.metadata.name)} is suspended`,
+    saw: prose`CronJob ${code(cronJob.metadata.name)} is suspended`,
     action: 'starts no Jobs until the CronJob is resumed',
     awaits: [object],
   }
@@ -24,7 +24,7 @@ export function isNeverDue(cronJob: CronJob): OwnDecision {
   return {
     type: 'keeps',
     object: objectKeyOf('CronJob', cronJob),
-    saw: `no date matches the schedule ${code(schedule)}`,
+    saw: prose`no date matches the schedule ${code(schedule)}`,
     action: 'never starts a Job',
     values: { type: 'never-due', schedule },
   }
@@ -35,7 +35,7 @@ export function waitsForActiveJobs(cronJob: CronJob, active: readonly ObjectRefe
   return {
     type: 'waits',
     object: objectKeyOf('CronJob', cronJob),
-    saw: `a run is due, but Job ${code(job)} is still active and ${code('concurrencyPolicy')} is ${code('Forbid')}`,
+    saw: prose`a run is due, but Job ${code(job)} is still active and ${code('concurrencyPolicy')} is ${code('Forbid')}`,
     label: 'holds a run back',
     action: 'starts no other Job while one is active',
     awaits: active.map(({ namespace, name }) => `Job/${namespace}/${name}` as const),
@@ -49,11 +49,11 @@ export function skipsRuns(cronJob: CronJob, times: readonly number[], now: numbe
   const isLate = deadline !== undefined && times.at(-1)! + deadline * 1000 <= now
   const [dueAt, count] = [times[0]!, times.length]
   const hasMore = count === countedRunsMax
-  const limit = isLate ? `within ${deadline} s (${code('startingDeadlineSeconds')})` : 'before a newer run was due'
+  const limit = isLate ? prose`within ${deadline} s (${code('startingDeadlineSeconds')})` : 'before a newer run was due'
   return {
     type: 'gives-up',
     object: objectKeyOf('CronJob', cronJob),
-    saw: `the run that was due at ${scheduleTimeText(dueAt)} did not start ${limit}`,
+    saw: prose`the run that was due at ${scheduleTimeText(dueAt)} did not start ${limit}`,
     action: `skips ${hasMore ? 'at least ' : ''}${counted(count, 'run')}`,
     label: count > 1 ? 'skips runs' : 'skips a run',
     values: { type: 'runs-skipped', count, hasMore, dueAt, deadlineSeconds: isLate ? deadline : undefined },

@@ -20,7 +20,7 @@ import { PodControl } from '../framework/pod-control.ts'
 import { proseList } from '../../../api/machinery/prose-list.ts'
 import { deletingReason, expectationsReason, goneReason, namesOf } from '../../../api/client/loop/wording.ts'
 import { daemonFits, daemonPod, daemonTemplate } from '../../../api/workloads/daemon-set/daemon-pods.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 import { DaemonSetHistory } from './history.ts'
 import { Ledgers, selects } from './ledgers.ts'
 import type { NodeLedger } from './node-ledger.ts'
@@ -273,7 +273,7 @@ class DaemonSetController {
     const gone = remove.slice(0, burstReplicas)
     if (nodes.length === 0 && gone.length === 0) return false
     if (nodes.length > 0) this.#context.explain(key)?.(`It creates a pod for ${proseList(nodes)}.`)
-    if (gone.length > 0) this.#context.explain(key)?.(`It deletes ${namesOf(gone)}.`)
+    if (gone.length > 0) this.#context.explain(key)?.(prose`It deletes ${namesOf(gone)}.`)
     this.#expectations.expect(key, nodes.length, gone.map(keyOf))
     const template = daemonTemplate(set, hash)
     const creating = slowStart(nodes.length, 1, async (index) => {
@@ -314,7 +314,7 @@ class DaemonSetController {
   async #writeStatus(set: DaemonSet, status: DaemonSetStatus): Promise<void> {
     const { client, because } = this.#context
     because(keyOf(set), 'DaemonSet', () =>
-      readyCountReason(`DaemonSet ${code(set.metadata.name)}`, status.desiredNumberScheduled, status.numberReady),
+      readyCountReason(prose`DaemonSet ${code(set.metadata.name)}`, status.desiredNumberScheduled, status.numberReady),
     )
     for (let current = set, tries = 1; ; tries++) {
       try {

@@ -9,7 +9,7 @@ import { blockerOn, updateLimitOf } from '../../../api/workloads/daemon-set/hold
 import type { DaemonCounts } from '../../../api/workloads/daemon-set/plan.ts'
 import { unavailabilityText } from '../framework/unavailability-text.ts'
 import type { NodeLedger } from './node-ledger.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../text/marked-text.ts'
 
 const nodesNamedMax = 20
 
@@ -23,19 +23,19 @@ export function skipsNodes(set: DaemonSet, nodes: readonly Node[]): OwnDecision[
   return [...skipped].map(([obstacle, group]) => ({
     type: 'waits',
     object: objectKeyOf('DaemonSet', set),
-    saw: `on ${proseList(group.map(({ metadata }) => code(metadata.name)))}, ${obstacle}`,
-    action: `creates no pod on ${group.length > 1 ? `${group.length} nodes` : code(group[0]!.metadata.name)}`,
+    saw: prose`on ${proseList(group.map(({ metadata }) => code(metadata.name)))}, ${obstacle}`,
+    action: prose`creates no pod on ${group.length > 1 ? `${group.length} nodes` : code(group[0]!.metadata.name)}`,
     awaits: group.length > nodesNamedMax ? ['Node//*'] : group.map((node) => objectKeyOf('Node', node)),
   }))
 }
 
-export function obstacleText(set: DaemonSet, node: Node): string | undefined {
+export function obstacleText(set: DaemonSet, node: Node): Prose | undefined {
   const { obstacle } = daemonFits(set, node)
   if (obstacle === undefined || obstacle === 'nodeName') return undefined
-  if (obstacle !== 'labels') return `the pod would not tolerate the taint ${code(taintText(obstacle))}`
+  if (obstacle !== 'labels') return prose`the pod would not tolerate the taint ${code(taintText(obstacle))}`
   const labels = nodeMisses(set.spec?.template.spec, node).selector.map(({ wanted }) => wanted)
   return labels.length > 0
-    ? `the label ${proseList(labels.map(code))} that the ${code('nodeSelector')} requires is missing`
+    ? prose`the label ${proseList(labels.map(code))} that the ${code('nodeSelector')} requires is missing`
     : 'the node affinity does not match'
 }
 
@@ -65,10 +65,10 @@ export function waitsForPod(set: DaemonSet, ledger: NodeLedger, now: number): Ow
     return {
       type: 'waits',
       object: objectKeyOf('DaemonSet', set),
-      saw: `${unavailabilityText(pod, state, minReadySeconds)}, and ${code(limit.field)} is ${limit.pods}`,
+      saw: prose`${unavailabilityText(pod, state, minReadySeconds)}, and ${code(limit.field)} is ${limit.pods}`,
       action:
         state === 'warming-up'
-          ? `waits until the new pod has been Ready for ${minReadySeconds} s (${code('minReadySeconds')})`
+          ? prose`waits until the new pod has been Ready for ${minReadySeconds} s (${code('minReadySeconds')})`
           : 'waits before it updates the next pod',
       awaits: [objectKeyOf('Pod', pod)],
       values: { type: 'daemon-set-held', pod: pod.metadata.name, node, state, minReadySeconds, limit },

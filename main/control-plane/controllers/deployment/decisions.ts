@@ -13,7 +13,7 @@ import {
   sumOf,
 } from '../../../api/workloads/deployment/replicas.ts'
 import { revisionOf } from '../../../api/workloads/deployment/revision.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 
 const deploymentKey = (deployment: Deployment): OwnDecision['object'] => objectKeyOf('Deployment', deployment)
 const setKey = (set: ReplicaSet): OwnDecision['object'] => objectKeyOf('ReplicaSet', set)
@@ -21,7 +21,7 @@ const setKey = (set: ReplicaSet): OwnDecision['object'] => objectKeyOf('ReplicaS
 export const reusesReplicaSet = (deployment: Deployment, set: ReplicaSet): OwnDecision => ({
   type: 'reuses',
   object: deploymentKey(deployment),
-  saw: `ReplicaSet ${code(set.metadata.name)} already has the requested pod template`,
+  saw: prose`ReplicaSet ${code(set.metadata.name)} already has the requested pod template`,
   action: `goes back to revision ${revisionOf(set)}`,
   others: [setKey(set)],
 })
@@ -41,7 +41,7 @@ export function keepsOldPods(
   return {
     type: 'keeps',
     object: deploymentKey(deployment),
-    saw: `${counted(starting, 'new pod')} ${starting === 1 ? 'is' : 'are'} not available yet${minReadySeconds ? ` (${code('minReadySeconds')} is ${minReadySeconds})` : ''}, while ${code('maxUnavailable')} (${maxUnavailable}) requires ${availableMin} available and ${code('maxSurge')} (${maxSurge}) allows ${podsMax} in total`,
+    saw: prose`${counted(starting, 'new pod')} ${starting === 1 ? 'is' : 'are'} not available yet${minReadySeconds ? prose` (${code('minReadySeconds')} is ${minReadySeconds})` : ''}, while ${code('maxUnavailable')} (${maxUnavailable}) requires ${availableMin} available and ${code('maxSurge')} (${maxSurge}) allows ${podsMax} in total`,
     action: `keeps ${counted(kept, 'old pod')} and waits`,
     values: {
       type: 'rollout-held',
@@ -60,7 +60,7 @@ export function keepsOldPods(
 export const waitsWhilePaused = (deployment: Deployment, hasRollout: boolean): OwnDecision => ({
   type: 'waits',
   object: deploymentKey(deployment),
-  saw: `Deployment ${code(deployment.metadata.name)} is paused`,
+  saw: prose`Deployment ${code(deployment.metadata.name)} is paused`,
   action: `${hasRollout ? 'does not roll out the new pod template' : 'will start no rollout'} until the Deployment is resumed`,
   awaits: [deploymentKey(deployment)],
 })
@@ -86,7 +86,7 @@ export function endsRollout(
     return {
       type: 'gives-up',
       object: deploymentKey(deployment),
-      saw: `the rollout has made no progress for ${deployment.spec?.progressDeadlineSeconds} s (${code('progressDeadlineSeconds')})`,
+      saw: prose`the rollout has made no progress for ${deployment.spec?.progressDeadlineSeconds} s (${code('progressDeadlineSeconds')})`,
       action: 'reports the rollout as failed, but does not roll it back',
       isFault: true,
     }
@@ -98,7 +98,7 @@ export function endsRollout(
     object: deploymentKey(deployment),
     isMinor: true,
     saw: 'the rollout is complete',
-    action: `keeps the old ReplicaSet ${code(previous.metadata.name)} with 0 pods, so that you can roll back`,
+    action: prose`keeps the old ReplicaSet ${code(previous.metadata.name)} with 0 pods, so that you can roll back`,
     others: [setKey(previous)],
   }
 }

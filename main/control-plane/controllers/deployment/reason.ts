@@ -3,7 +3,7 @@ import type { Deployment, DeploymentStatus, ReplicaSet } from '../../../api/gene
 import { conditionOf } from '../../../api/machinery/conditions.ts'
 import type { Scaling } from '../../../api/workloads/deployment/plan.ts'
 import type { Reason } from '../../../api/client/reconcile-record.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../text/marked-text.ts'
 import type { Generations } from './replica-set-control.ts'
 import {
   availableOf,
@@ -13,9 +13,9 @@ import {
   sumOf,
 } from '../../../api/workloads/deployment/replicas.ts'
 
-export function sizeText(deployment: Deployment): string {
+export function sizeText(deployment: Deployment): Prose {
   const paused = deployment.spec?.paused ? 'is paused and ' : ''
-  return `Deployment ${code(deployment.metadata.name)} ${paused}wants ${counted(replicasOf(deployment), 'replica')}`
+  return prose`Deployment ${code(deployment.metadata.name)} ${paused}wants ${counted(replicasOf(deployment), 'replica')}`
 }
 
 export const sizeReason = (deployment: Deployment): Reason => ({
@@ -33,7 +33,7 @@ function surgeLimit(deployment: Deployment, all: readonly ReplicaSet[]): Reason 
   const podsMax = replicasOf(deployment) + maxSurge
   const pods = sumOf(all, replicasOf)
   return {
-    clause: `${code('maxSurge')} (${maxSurge}) allows ${counted(podsMax, 'pod')} in total and the ReplicaSets have ${pods}`,
+    clause: prose`${code('maxSurge')} (${maxSurge}) allows ${counted(podsMax, 'pod')} in total and the ReplicaSets have ${pods}`,
     values: { type: 'surge-room', maxSurge, podsMax, pods },
   }
 }
@@ -44,7 +44,7 @@ function availabilityLimit(deployment: Deployment, all: readonly ReplicaSet[]): 
   const maxUnavailable = maxUnavailableOf(deployment)
   const availableMin = replicasOf(deployment) - maxUnavailable
   return {
-    clause: `${counted(available, 'pod')} ${available === 1 ? 'is' : 'are'} available and ${code('maxUnavailable')} (${maxUnavailable}) requires only ${availableMin}`,
+    clause: prose`${counted(available, 'pod')} ${available === 1 ? 'is' : 'are'} available and ${code('maxUnavailable')} (${maxUnavailable}) requires only ${availableMin}`,
     values: { type: 'spare-pods', maxUnavailable, availableMin, available },
   }
 }
@@ -60,12 +60,12 @@ export function rollingReason({ deployment, old }: Generations, newSet: ReplicaS
 }
 
 /** Why a rolling update has no step to take, when it keeps no old pods for new ones. */
-export const restingSentence = ({ deployment }: Generations, newSet: ReplicaSet): string =>
-  `${code(newSet.metadata.name)} has the current template, with ${availableOf(newSet)} of ${replicasOf(deployment)} available, so nothing needs scaling now.`
+export const restingSentence = ({ deployment }: Generations, newSet: ReplicaSet): Prose =>
+  prose`${code(newSet.metadata.name)} has the current template, with ${availableOf(newSet)} of ${replicasOf(deployment)} available, so nothing needs scaling now.`
 
-export function statusReason(deployment: Deployment, status: DeploymentStatus): string {
+export function statusReason(deployment: Deployment, status: DeploymentStatus): Prose {
   if (conditionOf(status.conditions, 'Progressing')?.reason === 'ProgressDeadlineExceeded')
     return `the rollout made no progress within its deadline of ${deployment.spec?.progressDeadlineSeconds} s`
   const { availableReplicas = 0, updatedReplicas = 0 } = status
-  return `${sizeText(deployment)} and has ${availableReplicas} available and ${updatedReplicas} updated`
+  return prose`${sizeText(deployment)} and has ${availableReplicas} available and ${updatedReplicas} updated`
 }

@@ -22,7 +22,7 @@ import { deploymentCondition, hasDeadline, withDeploymentCondition } from '../..
 import { counted } from '../../../api/client/loop/wording.ts'
 import { errorMessage } from '../../../kernel/thrown.ts'
 import type { Reason } from '../../../api/client/reconcile-record.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 import { reusesReplicaSet } from './decisions.ts'
 
 /** The maximum length of a DNS subdomain. */
@@ -79,7 +79,7 @@ export class ReplicaSetControl {
         keyOf(deployment),
         'ReplicaSet',
         () =>
-          `ReplicaSet ${code(present.metadata.name)} has the current pod template, which is revision ${revisionOf(changed)}`,
+          prose`ReplicaSet ${code(present.metadata.name)} has the current pod template, which is revision ${revisionOf(changed)}`,
       )
       if (revisionOf(present) > 0n && revisionOf(changed) > revisionOf(present))
         this.#context.decided(keyOf(deployment), reusesReplicaSet(deployment, present))
@@ -118,7 +118,7 @@ export class ReplicaSetControl {
         clause: 'no ReplicaSet has the Deployment’s pod template',
         values: { type: 'no-replica-set', deployment: deployment.metadata.name },
       }),
-      () => `creates ${code(name)} with ${counted(replicasOf(set), 'replica')}`,
+      () => prose`creates ${code(name)} with ${counted(replicasOf(set), 'replica')}`,
     )
     try {
       made = await this.#context.client.create(replicaSetKind, set)
@@ -227,8 +227,8 @@ export class ReplicaSetControl {
     if (before === size && annotations === set.metadata.annotations) return set
     this.#context.because(keyOf(deployment), 'ReplicaSet', reason, () =>
       before === size
-        ? `annotates ${code(set.metadata.name)}`
-        : `scales ${code(set.metadata.name)} from ${before} to ${size}`,
+        ? prose`annotates ${code(set.metadata.name)}`
+        : prose`scales ${code(set.metadata.name)} from ${before} to ${size}`,
     )
     const sized = await this.#context.client.update(replicaSetKind, {
       ...set,

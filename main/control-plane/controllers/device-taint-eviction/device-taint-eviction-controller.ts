@@ -10,7 +10,7 @@ import type { Counter, HistogramFamily } from '../../../api/machinery/metrics/me
 import { keyOf, objectKey, splitKey } from '../../../api/machinery/object.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
 import { disruptPod, evictionCountdown } from '../framework/disrupt-pod.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 import { evictionTimeOf, poolKey } from './eviction-time.ts'
 
 const byPool = 'device pool'
@@ -119,7 +119,7 @@ class DeviceTaintEviction {
     this.#context.because(
       key,
       'Pod',
-      () => `a claimed device on ${code(pod.spec?.nodeName)} has a NoExecute taint that is not tolerated now`,
+      () => prose`a claimed device on ${code(pod.spec?.nodeName)} has a NoExecute taint that is not tolerated now`,
     )
     try {
       await disruptPod(

@@ -10,7 +10,7 @@ import { keyOf, splitKey } from '../../../api/machinery/object.ts'
 import { isConflict, isNotFound } from '../../../api/machinery/status-error.ts'
 import { formatTime } from '../../../api/machinery/time.ts'
 import { errorMessage } from '../../../kernel/thrown.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 import { OwnerScales } from './owner-scale.ts'
 import {
   countsOwners,
@@ -144,7 +144,7 @@ class DisruptionController {
           type: 'acts',
           object: objectKeyOf('PodDisruptionBudget', budget),
           isMinor: true,
-          saw: `PodDisruptionBudget ${code(budget.metadata.name)} needs ${counted(status.desiredHealthy ?? 0, 'healthy pod')} and has ${status.currentHealthy ?? 0}`,
+          saw: prose`PodDisruptionBudget ${code(budget.metadata.name)} needs ${counted(status.desiredHealthy ?? 0, 'healthy pod')} and has ${status.currentHealthy ?? 0}`,
           action: 'allows no eviction of a healthy pod',
         })
     }

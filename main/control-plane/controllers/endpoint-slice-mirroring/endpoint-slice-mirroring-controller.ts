@@ -5,7 +5,7 @@ import { serviceKind } from '../../../api/kinds/core/service/service.ts'
 import { endpointSliceKind, serviceNameLabel } from '../../../api/kinds/discovery/endpoint-slice.ts'
 import { keyOf, objectKey, splitKey } from '../../../api/machinery/object.ts'
 import { hasCause, isNotFound } from '../../../api/machinery/status-error.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 import { endpointsPerSubsetMax, managedByLabel, mirroringLabelValue, planMirror } from './plan.ts'
 import { counted } from '../../../api/client/loop/wording.ts'
 
@@ -72,7 +72,7 @@ export const endpointSliceMirroringController = defineController({
         object.metadata.annotations?.[leaderAnnotation] === undefined
       if (!mirrored) {
         if (present.length > 0)
-          because(key, 'EndpointSlice', () => `Service ${code(name)} no longer has Endpoints to mirror`)
+          because(key, 'EndpointSlice', () => prose`Service ${code(name)} no longer has Endpoints to mirror`)
         for (const slice of present) await remove(slice)
         return undefined
       }
@@ -81,7 +81,7 @@ export const endpointSliceMirroringController = defineController({
         key,
         'EndpointSlice',
         () =>
-          `Service ${code(name)} has no selector, and its Endpoints list ${counted((object.subsets ?? []).flatMap(({ addresses = [] }) => addresses).length, 'ready IP')}`,
+          prose`Service ${code(name)} has no selector, and its Endpoints list ${counted((object.subsets ?? []).flatMap(({ addresses = [] }) => addresses).length, 'ready IP')}`,
       )
       if (plan.skipped > 0)
         events.event(

@@ -20,7 +20,7 @@ import {
   zoneLabel,
   type AddressType,
 } from '../../../api/kinds/discovery/service-endpoints.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 import { controllerLabelValue, managedByLabel } from './endpoints.ts'
 import { planSlices, type SlicePlan } from './plan.ts'
 import { SliceMetrics } from './slice-metrics.ts'
@@ -144,7 +144,11 @@ class EndpointSliceController {
       )
     for (const slice of present)
       if (!types.includes(slice.addressType as AddressType)) {
-        this.#context.because(key, 'EndpointSlice', () => `Service ${code(name)} no longer uses ${slice.addressType}`)
+        this.#context.because(
+          key,
+          'EndpointSlice',
+          () => prose`Service ${code(name)} no longer uses ${slice.addressType}`,
+        )
         await this.#attempt(failures, () => this.#remove(key, slice))
       }
     this.#metrics.synced(failures.length === 0 ? 'success' : 'error')

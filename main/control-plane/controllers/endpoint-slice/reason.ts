@@ -5,7 +5,7 @@ import type { EndpointGroup } from '../../../api/kinds/discovery/service-endpoin
 import { objectKeyOf, type OwnDecision } from '../../../api/machinery/component-record.ts'
 import { isPodReady } from '../../../api/machinery/pod.ts'
 import { formatSelector, selectorFromSet } from '../../../api/machinery/labels.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../text/marked-text.ts'
 
 type Plan = Readonly<Record<'create' | 'update' | 'remove', readonly unknown[]>>
 
@@ -16,8 +16,8 @@ const selectorText = ({ spec }: Service): string => formatSelector(selectorFromS
 export const withoutSelector = (service: Service): OwnDecision => ({
   type: 'keeps',
   object: objectKeyOf('Service', service),
-  saw: `Service ${code(service.metadata.name)} has no selector`,
-  action: `leaves the endpoints of Service ${code(service.metadata.name)} for you or another controller to write`,
+  saw: prose`Service ${code(service.metadata.name)} has no selector`,
+  action: prose`leaves the endpoints of Service ${code(service.metadata.name)} for you or another controller to write`,
 })
 
 /** Why some or all of the expected pods get no traffic. Undefined if they all do, or are only being created. */
@@ -28,7 +28,7 @@ export function waitsForPods(service: Service, pods: readonly Pod[]): OwnDecisio
     return {
       type: 'waits',
       object,
-      saw: `the selector of Service ${code(name)} (${code(selectorText(service))}) matches no pod`,
+      saw: prose`the selector of Service ${code(name)} (${code(selectorText(service))}) matches no pod`,
       action: 'gives the Service no endpoints',
       awaits: [`Pod/${namespace}/*`],
     }
@@ -40,15 +40,15 @@ export function waitsForPods(service: Service, pods: readonly Pod[]): OwnDecisio
   return {
     type: 'waits',
     object,
-    saw: `Service ${code(name)} selects ${namesOf(unready)}, which ${unready.length === 1 ? 'is' : 'are'} not Ready`,
+    saw: prose`Service ${code(name)} selects ${namesOf(unready)}, which ${unready.length === 1 ? 'is' : 'are'} not Ready`,
     action: `keeps ${unready.length === 1 ? 'the pod' : 'the pods'} out of the Service’s traffic`,
     awaits: unready.slice(0, podsNamedMax).map((pod) => objectKeyOf('Pod', pod)),
   }
 }
 
-export function endpointsReason(service: Service, podCount: number, groups: Iterable<EndpointGroup>): string {
+export function endpointsReason(service: Service, podCount: number, groups: Iterable<EndpointGroup>): Prose {
   const ready = [...groups].flatMap((group) => group.endpoints).filter(({ conditions }) => conditions?.ready).length
-  return `Service ${code(service.metadata.name)} selects ${counted(podCount, 'pod')} with ${code(selectorText(service))} and finds ${ready} ready`
+  return prose`Service ${code(service.metadata.name)} selects ${counted(podCount, 'pod')} with ${code(selectorText(service))} and finds ${ready} ready`
 }
 
 export function slicesAction(plan: Plan): string {

@@ -21,7 +21,7 @@ import { errorMessage } from '../../../kernel/thrown.ts'
 import { followPods, podsOf } from '../framework/service-pods.ts'
 import { lastChangeAnnotation, TriggerTimes } from '../framework/trigger-time.ts'
 import { counted } from '../../../api/client/loop/wording.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 
 const headlessLabel = 'service.kubernetes.io/headless'
 const managedByLabel = 'endpoints.kubernetes.io/managed-by'
@@ -62,7 +62,7 @@ export const endpointsController = defineController({
       const service = services.get(namespace, name)
       if (!service) {
         triggerTimes.forget(key)
-        because(key, 'Endpoints', () => `Service ${code(name)} no longer exists`)
+        because(key, 'Endpoints', () => prose`Service ${code(name)} no longer exists`)
         await client.delete(endpointsKind, name, namespace).catch((error: unknown) => {
           if (!isNotFound(error)) throw error
         })
@@ -82,7 +82,7 @@ export const endpointsController = defineController({
         key,
         'Endpoints',
         () =>
-          `Service ${code(name)} selects ${counted(selected.length, 'pod')} and finds ${selected.filter((pod) => isPodReady(pod) && !pod.metadata.deletionTimestamp).length} ready`,
+          prose`Service ${code(name)} selects ${counted(selected.length, 'pod')} and finds ${selected.filter((pod) => isPodReady(pod) && !pod.metadata.deletionTimestamp).length} ready`,
       )
       try {
         if (present) await client.update(endpointsKind, wanted)

@@ -6,7 +6,7 @@ import { controllerReference, isControlledBy, keyOf, splitKey } from '../../../a
 import { isAlreadyExists } from '../../../api/machinery/status-error.ts'
 import { errorMessage } from '../../../kernel/thrown.ts'
 import { claimNameOf, indexByClaim, podsOfClaim } from '../framework/claims-of-pods.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 
 /**
  * Creates the claims of generic ephemeral volumes, each owned by its pod so that it is deleted with it. Follows
@@ -53,7 +53,7 @@ export const ephemeralVolumeController = defineController({
             because(
               key,
               'PersistentVolumeClaim',
-              () => `Pod ${code(name)} has the ephemeral volume ${code(volume.name)}`,
+              () => prose`Pod ${code(name)} has the ephemeral volume ${code(volume.name)}`,
             )
           if (!present) await create(claim)
           else if (!isControlledBy(present, pod))

@@ -5,7 +5,7 @@ import { matchesSelector, type Selector, formatSelector } from '../../../api/mac
 import { controllerOf, controllerReference, keyOf, type KubeObject } from '../../../api/machinery/object.ts'
 import { isInvalid, isNotFound } from '../../../api/machinery/status-error.ts'
 import type { Because } from '../../../api/client/controller.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../text/marked-text.ts'
 
 /** The inputs for adopting and releasing an owner's dependents. */
 export interface Claim<T extends KubeObject> {
@@ -64,7 +64,7 @@ async function claimOne<T extends KubeObject>(
     keyOf(owner),
     `${how.kind.kind}/${name}`,
     () => claimReason(how, object, adoption),
-    () => `${adoption}s ${code(name)}`,
+    () => prose`${adoption}s ${code(name)}`,
   )
   if (adoption === 'release') await release(how, object)
   if (adoption !== 'adopt') return false
@@ -82,12 +82,12 @@ function claimReason<T extends KubeObject>(
   { owner, selector }: Claim<T>,
   { metadata: { name, labels } }: T,
   adoption: 'adopt' | 'release',
-): string {
-  const subject = `the selector of ${code(owner.metadata.name)} (${code(formatSelector(selector))})`
-  if (adoption === 'adopt') return `${subject} matches ${code(name)}, which no controller owns`
+): Prose {
+  const subject = prose`the selector of ${code(owner.metadata.name)} (${code(formatSelector(selector))})`
+  if (adoption === 'adopt') return prose`${subject} matches ${code(name)}, which no controller owns`
   const key = selector.requirements.find((each) => !matchesSelector({ requirements: [each] }, labels))?.key
-  if (key === undefined) return `the name ${code(name)} does not belong to ${code(owner.metadata.name)}`
-  return `${subject} no longer matches ${code(name)}, ${labels?.[key] === undefined ? `which lost the label ${code(key)}` : `whose label is now ${code(`${key}=${labels[key]}`)}`}`
+  if (key === undefined) return prose`the name ${code(name)} does not belong to ${code(owner.metadata.name)}`
+  return prose`${subject} no longer matches ${code(name)}, ${labels?.[key] === undefined ? prose`which lost the label ${code(key)}` : prose`whose label is now ${code(`${key}=${labels[key]}`)}`}`
 }
 
 async function release<T extends KubeObject>(how: Claim<T>, object: T): Promise<void> {

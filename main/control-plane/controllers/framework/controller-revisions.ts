@@ -7,7 +7,7 @@ import { canonicalJson } from '../../../api/machinery/hash.ts'
 import { controllerReference, type KubeObject } from '../../../api/machinery/object.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
 import { counted } from '../../../api/client/loop/wording.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../text/marked-text.ts'
 
 /** The maximum length of the name before the hash suffix. */
 const nameLengthMax = 223
@@ -64,5 +64,5 @@ export async function deleteRevisions(client: ApiClient, revisions: readonly Con
 
 export const newRevisionReason = (revision: number): string => `the current pod template becomes revision ${revision}`
 
-export const historyLimitReason = (limit: number, oldCount: number): string =>
-  `${code('revisionHistoryLimit')} is ${limit}, and ${counted(oldCount, 'old revision')} ${oldCount === 1 ? 'exists' : 'exist'}`
+export const historyLimitReason = (limit: number, oldCount: number): Prose =>
+  prose`${code('revisionHistoryLimit')} is ${limit}, and ${counted(oldCount, 'old revision')} ${oldCount === 1 ? 'exists' : 'exist'}`

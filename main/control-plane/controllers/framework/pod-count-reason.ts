@@ -1,6 +1,7 @@
 import { counted, namesOf } from '../../../api/client/loop/wording.ts'
 import type { Pod } from '../../../api/generated/types.ts'
 import type { DeletionOrder } from '../../../../preload/contract/topics/decision-values.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 
 export const deletionOrders: Readonly<Record<DeletionOrder, string>> = {
   unscheduled: 'pods without a node go first',
@@ -15,13 +16,13 @@ export const deletionOrders: Readonly<Record<DeletionOrder, string>> = {
 }
 
 /** `owner` is a kind and a marked name. */
-export const podCountReason = (owner: string, wanted: number, active: number): string =>
-  `${owner} wants ${counted(wanted, 'pod')} and has ${active}`
+export const podCountReason = (owner: Prose, wanted: number, active: number): Prose =>
+  prose`${owner} wants ${counted(wanted, 'pod')} and has ${active}`
 
-export const readyCountReason = (owner: string, wanted: number, ready = 0): string =>
-  `${owner} wants ${counted(wanted, 'pod')} and has ${ready} ready`
+export const readyCountReason = (owner: Prose, wanted: number, ready = 0): Prose =>
+  prose`${owner} wants ${counted(wanted, 'pod')} and has ${ready} ready`
 
-export function podCountAction(create: number, remove: readonly Pod[]): string {
-  if (remove.length > 0) return `deletes ${namesOf(remove)}`
+export function podCountAction(create: number, remove: readonly Pod[]): Prose {
+  if (remove.length > 0) return prose`deletes ${namesOf(remove)}`
   return create > 0 ? `creates ${create}` : 'creates and deletes none'
 }

@@ -21,7 +21,7 @@ import { isConflict, isNotFound } from '../../../api/machinery/status-error.ts'
 import { proseList } from '../../../api/machinery/prose-list.ts'
 import { counted, goneReason } from '../../../api/client/loop/wording.ts'
 import { errorMessage } from '../../../kernel/thrown.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../text/marked-text.ts'
 import { blockingDependents, OwnerGraph, type Effects, type GraphNode } from './graph.ts'
 import { anyKind } from '../../../api/client/reconcile-record.ts'
 import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
@@ -192,14 +192,14 @@ class GarbageCollector {
       this.#context.because(
         key,
         anyKind,
-        () => `the deletion of ${node.kind.kind} ${code(node.name)} orphans ${counted(size, 'dependent')}`,
+        () => prose`the deletion of ${node.kind.kind} ${code(node.name)} orphans ${counted(size, 'dependent')}`,
         () => 'removes the owner references, then the finalizer',
       )
       if (size > 0)
         this.#context.decided(key, {
           type: 'keeps',
           object: recordKeyOf(node),
-          saw: `${node.kind.kind} ${code(node.name)} is deleted with the Orphan policy`,
+          saw: prose`${node.kind.kind} ${code(node.name)} is deleted with the Orphan policy`,
           action: `keeps the ${size === 1 ? 'object' : `${size} objects`} that the ${node.kind.kind} owned`,
           others: [...node.dependents].slice(0, dependentsNamedMax).map(recordKeyOf),
         })
@@ -236,7 +236,7 @@ class GarbageCollector {
         because(
           key,
           anyKind,
-          () => `the object is still owned by ${ownersText(decision.owners)}`,
+          () => prose`the object is still owned by ${ownersText(decision.owners)}`,
           () => 'leaves it',
         )
         if (decision.stale.length > 0) await this.#dropReferences(node, latest, decision.stale)
@@ -246,7 +246,7 @@ class GarbageCollector {
           key,
           anyKind,
           () => ({
-            clause: `${references.length > 1 ? `every owner (${ownersText(references)})` : `owner ${ownersText(references)}`} is ${decision.isAwaited ? 'being deleted' : 'gone'}`,
+            clause: prose`${references.length > 1 ? prose`every owner (${ownersText(references)})` : prose`owner ${ownersText(references)}`} is ${decision.isAwaited ? 'being deleted' : 'gone'}`,
             values: {
               type: 'owner-gone',
               owners: references.map(({ kind, name }) => ({ kind, name })),
@@ -318,7 +318,7 @@ class GarbageCollector {
     this.#context.decided(key, {
       type: 'waits',
       object: recordKeyOf(node),
-      saw: `${node.kind.kind} ${code(node.name)} is deleted in the foreground and still owns other objects (dependents)`,
+      saw: prose`${node.kind.kind} ${code(node.name)} is deleted in the foreground and still owns other objects (dependents)`,
       action: 'keeps the owner until its dependents are gone',
       awaits: blocking.slice(0, dependentsNamedMax).map(recordKeyOf),
     })
@@ -416,8 +416,8 @@ class GarbageCollector {
   }
 }
 
-const ownersText = (owners: readonly OwnerReference[]): string =>
-  proseList(owners.map(({ kind, name }) => `${kind} ${code(name)}`))
+const ownersText = (owners: readonly OwnerReference[]): Prose =>
+  proseList(owners.map(({ kind, name }) => prose`${kind} ${code(name)}`))
 
 /** The title makes the key readable; only the UID at its end is used. */
 function examineKey(node: GraphNode): string {

@@ -24,7 +24,7 @@ import { isConflict, isNotFound } from '../../../api/machinery/status-error.ts'
 import { errorMessage } from '../../../kernel/thrown.ts'
 import { KindMapper } from '../framework/kind-mapper.ts'
 import { getScale, updateScale, type Scale } from '../framework/scale.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 import { DecisionLog } from './decision-log.ts'
 import {
   limit,
@@ -209,7 +209,7 @@ class Autoscaler {
         key,
         kind.kind,
         () => scalingReason(reconciliation.decision),
-        () => `scales ${code(target.name)} from ${current} to ${desired}`,
+        () => prose`scales ${code(target.name)} from ${current} to ${desired}`,
       )
       try {
         await this.#rescale(kind, scale, desired)

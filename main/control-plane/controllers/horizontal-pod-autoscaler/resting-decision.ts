@@ -2,7 +2,7 @@ import type { ScalingHold, ScalingRule } from '../../../../preload/contract/topi
 import type { MetricResult, ScalingDecision } from '../../../../preload/contract/topics/scaling.ts'
 import { counted, seconds } from '../../../api/client/loop/wording.ts'
 import { objectKeyOf, type OwnDecision } from '../../../api/machinery/component-record.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../text/marked-text.ts'
 import { decidingMetric } from './reason.ts'
 import type { Reconciliation } from './reconciliation.ts'
 
@@ -31,13 +31,13 @@ export function restingDecision(reconciliation: Reconciliation): OwnDecision | u
     return {
       type: 'waits',
       object,
-      saw: `the scale of ${kind} ${code(name)} cannot be read`,
+      saw: prose`the scale of ${kind} ${code(name)} cannot be read`,
       action: 'scales nothing',
       awaits,
       isFault: true,
     }
-  const action = `keeps ${kind} ${code(name)} at ${counted(current, 'replica')}`
-  const keeps = (saw: string): OwnDecision => ({ type: 'keeps', object, saw, action })
+  const action = prose`keeps ${kind} ${code(name)} at ${counted(current, 'replica')}`
+  const keeps = (saw: Prose): OwnDecision => ({ type: 'keeps', object, saw, action })
   if (recommended === undefined) {
     const failed = metrics.find(({ error }) => error)
     if (!failed) return current === 0 ? keeps('a target at 0 replicas turns autoscaling off') : undefined
@@ -45,11 +45,11 @@ export function restingDecision(reconciliation: Reconciliation): OwnDecision | u
       return {
         type: 'waits',
         object,
-        saw: `the metrics API has no value for ${code(failed.name)}`,
+        saw: prose`the metrics API has no value for ${code(failed.name)}`,
         action,
         awaits: ['APIService//*'],
       }
-    const saw = `the target is a percentage of the request for ${code(failed.name)}, but a container has no request for it`
+    const saw = prose`the target is a percentage of the request for ${code(failed.name)}, but a container has no request for it`
     return { type: 'waits', object, saw, action, awaits, isFault: true }
   }
   if (decision.desired !== current) return undefined
@@ -57,19 +57,19 @@ export function restingDecision(reconciliation: Reconciliation): OwnDecision | u
   if (restraint) {
     const { direction, rule } = restraint
     const metric = metricCalling(metrics, direction)
-    const subject = metric ? `${code(metric.name)} is` : 'the load is'
+    const subject = metric ? prose`${code(metric.name)} is` : 'the load is'
     return {
       // A window or a policy's period ends by itself.
       type: rule.name === 'stabilization' || rule.name === 'policies' ? 'waits' : 'keeps',
       object,
-      saw: `${subject} ${direction === 'up' ? 'above' : 'below'} its target, but ${ruleText(rule, current)}`,
+      saw: prose`${subject} ${direction === 'up' ? 'above' : 'below'} its target, but ${ruleText(rule, current)}`,
       action,
       values: { type: 'scaling-held', workload: target, replicas: current, direction, metric, rule },
     }
   }
   const [first] = metrics
   return keeps(
-    `${counted(current, 'replica')} ${current === 1 ? 'meets' : 'meet'} the target of ${first?.target} for ${code(first?.name)}`,
+    prose`${counted(current, 'replica')} ${current === 1 ? 'meets' : 'meet'} the target of ${first?.target} for ${code(first?.name)}`,
   )
 }
 
@@ -105,13 +105,13 @@ function dampingOf({ metrics, tolerances }: ScalingDecision): Restraint | undefi
   return { direction, rule: { name: 'tolerance', tolerance } }
 }
 
-function ruleText(rule: ScalingRule, replicas: number): string {
+function ruleText(rule: ScalingRule, replicas: number): Prose {
   switch (rule.name) {
     case 'maxReplicas':
     case 'minReplicas':
-      return `${code(rule.name)} is ${replicas}`
+      return prose`${code(rule.name)} is ${replicas}`
     case 'disabled':
-      return `${code('selectPolicy')} is ${code('Disabled')}`
+      return prose`${code('selectPolicy')} is ${code('Disabled')}`
     case 'policies':
       return 'a scaling policy allows no further change yet'
     case 'unmeasured-pods':

@@ -4,7 +4,7 @@ import { objectKeyOf, type OwnDecision } from '../../../api/machinery/component-
 import { isPodTerminal } from '../../../api/machinery/pod.ts'
 import { remainingMs } from '../../../api/workloads/job/backoff.ts'
 import type { JobView } from '../../../api/workloads/job/plan.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 import { endReason } from './reason.ts'
 
 export function backsOff({ job, failed, backoff, failedIndexes }: JobView): OwnDecision {
@@ -12,11 +12,11 @@ export function backsOff({ job, failed, backoff, failedIndexes }: JobView): OwnD
   const retries = job.spec?.backoffLimit ?? 6
   const limit = failedIndexes
     ? ''
-    : `, and its ${code('backoffLimit')} allows ${retries} ${retries === 1 ? 'retry' : 'retries'}`
+    : prose`, and its ${code('backoffLimit')} allows ${retries} ${retries === 1 ? 'retry' : 'retries'}`
   return {
     type: 'waits',
     object: objectKeyOf('Job', job),
-    saw: `Job ${code(job.metadata.name)} has ${counted(failed, 'failed pod')}${limit}`,
+    saw: prose`Job ${code(job.metadata.name)} has ${counted(failed, 'failed pod')}${limit}`,
     action: `waits${delay} before it creates another pod (back-off)`,
   }
 }
@@ -24,7 +24,7 @@ export function backsOff({ job, failed, backoff, failedIndexes }: JobView): OwnD
 export const waitsWhileSuspended = (job: Job): OwnDecision => ({
   type: 'waits',
   object: objectKeyOf('Job', job),
-  saw: `Job ${code(job.metadata.name)} is suspended`,
+  saw: prose`Job ${code(job.metadata.name)} is suspended`,
   action: 'runs no pods until the Job is resumed',
   awaits: [objectKeyOf('Job', job)],
 })
@@ -47,8 +47,8 @@ export function endsJob(view: JobView, end: JobCondition): OwnDecision | undefin
     type: 'keeps',
     object,
     isMinor: true,
-    saw: `Job ${code(view.job.metadata.name)} is complete`,
-    action: `keeps ${counted(kept.length, 'finished pod')}, with the logs, ${ttl === undefined ? 'until the Job is deleted' : `for ${ttl} s (${code('ttlSecondsAfterFinished')})`}`,
+    saw: prose`Job ${code(view.job.metadata.name)} is complete`,
+    action: prose`keeps ${counted(kept.length, 'finished pod')}, with the logs, ${ttl === undefined ? 'until the Job is deleted' : prose`for ${ttl} s (${code('ttlSecondsAfterFinished')})`}`,
     others: kept.map((pod) => objectKeyOf('Pod', pod)),
   }
 }

@@ -20,7 +20,7 @@ import { PodControl } from '../framework/pod-control.ts'
 import { counted, deletingReason, expectationsReason, goneReason } from '../../../api/client/loop/wording.ts'
 import { podCountAction } from '../framework/pod-count-reason.ts'
 import type { BackoffRecord } from '../../../api/workloads/job/backoff.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 import { JobMetrics, type SyncAction } from './job-metrics.ts'
 import { isTracked, trackingFinalizer } from '../../../api/workloads/job/job-pods.ts'
 import { podOf } from './new-pod.ts'
@@ -288,7 +288,7 @@ class Jobs {
       because(
         key,
         'Pod',
-        () => `Job ${code(view.job.metadata.name)} has finished counting ${counted(release.length, 'pod')}`,
+        () => prose`Job ${code(view.job.metadata.name)} has finished counting ${counted(release.length, 'pod')}`,
       )
     const failures = await this.#releaseAll(key, release)
     const gone = this.#untracked.get(key) ?? new Set()

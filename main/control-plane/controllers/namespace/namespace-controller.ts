@@ -7,7 +7,7 @@ import type { KubeObject } from '../../../api/machinery/object.ts'
 import { isConflict, isMethodNotSupported, isNotFound } from '../../../api/machinery/status-error.ts'
 import { formatTime, timeOr0 } from '../../../api/machinery/time.ts'
 import { errorMessage } from '../../../kernel/thrown.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 import { namespaceConditions } from './conditions.ts'
 import { anyKind } from '../../../api/client/reconcile-record.ts'
 import { counted } from '../../../api/client/loop/wording.ts'
@@ -60,7 +60,7 @@ async function deleteNamespace(
     throw error
   }
   if (!namespace.metadata.deletionTimestamp) return 0
-  because(name, anyKind, () => `namespace ${code(name)} is being deleted`)
+  because(name, anyKind, () => prose`namespace ${code(name)} is being deleted`)
   if (namespace.status?.phase !== 'Terminating') {
     namespace = await client.update(
       namespaceKind,
@@ -75,7 +75,7 @@ async function deleteNamespace(
   because(
     name,
     'Namespace',
-    () => `namespace ${code(name)} has ${counted(left, content.podsRemain ? 'pod' : 'object')} left`,
+    () => prose`namespace ${code(name)} has ${counted(left, content.podsRemain ? 'pod' : 'object')} left`,
   )
   const conditions = namespaceConditions(namespace.status?.conditions ?? [], content, formatTime(now()))
   if (conditions !== namespace.status?.conditions && conditions.length > 0) {
@@ -105,14 +105,14 @@ function waitsForContent(name: string, content: ContentDeleter): OwnDecision | u
   } as const
   const [failure] = content.discoveryFailures
   if (failure) {
-    const saw = `the API ${code(failure.groupVersion)} does not answer, and may still have objects in namespace ${code(name)}`
+    const saw = prose`the API ${code(failure.groupVersion)} does not answer, and may still have objects in namespace ${code(name)}`
     return { ...waits, saw, awaits: ['APIService//*'], isFault: true }
   }
   if (content.remaining.size === 0) return undefined
   const finalizers = proseList([...content.finalizers.keys()])
   const saw = finalizers
-    ? `objects in namespace ${code(name)} are held by the finalizer ${finalizers}`
-    : `pods in namespace ${code(name)} are still stopping`
+    ? prose`objects in namespace ${code(name)} are held by the finalizer ${finalizers}`
+    : prose`pods in namespace ${code(name)} are still stopping`
   return { ...waits, saw, awaits: content.examples }
 }
 

@@ -1,7 +1,7 @@
 import { defineController, type ControllerDefinition } from '../../../api/client/controller.ts'
 import type { Node } from '../../../api/generated/types.ts'
 import { nodeKind } from '../../../api/kinds/core/cluster/node.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 import { CidrPool } from './cidr-pool.ts'
 
 /**
@@ -78,7 +78,7 @@ export function nodeIpamController(
         because(
           name,
           'Node',
-          () => `node ${code(name)} has no address range for its pods, and ${code(cidrs[0])} is free`,
+          () => prose`node ${code(name)} has no address range for its pods, and ${code(cidrs[0])} is free`,
         )
         await client.patch(nodeKind, name, undefined, 'strategic', { spec: { podCIDR: cidrs[0], podCIDRs: cidrs } })
         return undefined

@@ -17,7 +17,7 @@ import { isNotFound } from '../../../api/machinery/status-error.ts'
 import { formatTime, timeOr0 } from '../../../api/machinery/time.ts'
 import { indexByNode, podsOnNode } from '../framework/pods-by-node.ts'
 import { seconds, goneReason } from '../../../api/client/loop/wording.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 import { readyStatusOf, unknownConditions } from './health.ts'
 import { missingLabels } from './labels.ts'
 import {
@@ -138,7 +138,11 @@ class NodeLifecycleController {
     node = await this.#taintForScheduling(node)
     const labels = missingLabels(node)
     if (labels) {
-      this.#context.because(name, 'Node', () => `node ${code(name)} needs the label ${code(Object.keys(labels)[0])}`)
+      this.#context.because(
+        name,
+        'Node',
+        () => prose`node ${code(name)} needs the label ${code(Object.keys(labels)[0])}`,
+      )
       node = await this.#context.client.patch(nodeKind, name, undefined, 'strategic', { metadata: { labels } })
     }
     const waitMs = await this.#taintForEviction(node)
@@ -260,7 +264,7 @@ class NodeLifecycleController {
         type: 'keeps',
         object: objectKeyOf('Node', node),
         saw: 'no node at all is Ready, which suggests that the control plane itself is cut off (full disruption)',
-        action: `evicts no pods from ${code(name)}`,
+        action: prose`evicts no pods from ${code(name)}`,
       })
     if (present?.key === wanted) return Infinity
     // Only a new taint is rate-limited. Changing or removing one is immediate.
@@ -272,8 +276,8 @@ class NodeLifecycleController {
         saw:
           waitMs === Infinity
             ? 'most nodes of the zone are down (partial disruption)'
-            : `${code(name)} is not Ready, but the eviction rate allows evictions from only one node of the zone at a time`,
-        action: `waits before it gives ${code(name)} the NoExecute taint that evicts pods`,
+            : prose`${code(name)} is not Ready, but the eviction rate allows evictions from only one node of the zone at a time`,
+        action: prose`waits before it gives ${code(name)} the NoExecute taint that evicts pods`,
       })
       return waitMs
     }

@@ -1,7 +1,7 @@
 import type { Node, Taint } from '../../../api/generated/types.ts'
 import { conditionOf } from '../../../api/machinery/conditions.ts'
 import { cordonTaint } from '../../../api/machinery/node-fit.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../text/marked-text.ts'
 
 const notReadyKey = 'node.kubernetes.io/not-ready'
 const unreachableKey = 'node.kubernetes.io/unreachable'
@@ -35,18 +35,18 @@ export function schedulingTaints(node: Node, timestamp: string): readonly Taint[
   return [...stays, ...[...wanted].map((key): Taint => ({ key, effect: 'NoSchedule', timeAdded: timestamp }))]
 }
 
-export function conditionReason({ metadata, status }: Node, type: string): string {
-  return `the ${type} condition of node ${code(metadata.name)} is ${conditionOf(status?.conditions, type)?.status ?? 'absent'}`
+export function conditionReason({ metadata, status }: Node, type: string): Prose {
+  return prose`the ${type} condition of node ${code(metadata.name)} is ${conditionOf(status?.conditions, type)?.status ?? 'absent'}`
 }
 
 /** The state behind the first NoSchedule taint that `wanted` adds, or else removes. */
-export function schedulingReason(node: Node, wanted: readonly Taint[]): string {
+export function schedulingReason(node: Node, wanted: readonly Taint[]): Prose {
   const present = node.spec?.taints ?? []
   const changed = wanted.find((taint) => !present.includes(taint)) ?? present.find((taint) => !wanted.includes(taint))
   const [type] =
     Object.entries(conditionTaints).find(([, keys]) => Object.values(keys).includes(changed?.key ?? '')) ?? []
   if (type) return conditionReason(node, type)
-  return `node ${code(node.metadata.name)} is ${node.spec?.unschedulable ? '' : 'no longer '}cordoned`
+  return prose`node ${code(node.metadata.name)} is ${node.spec?.unschedulable ? '' : 'no longer '}cordoned`
 }
 
 /** The NoExecute taint key for a Ready status; undefined for a ready node. */

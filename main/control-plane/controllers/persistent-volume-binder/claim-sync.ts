@@ -18,7 +18,7 @@ import { isPodTerminal } from '../../../api/machinery/pod.ts'
 import { notFound } from '../../../api/machinery/status-error.ts'
 import { errorMessage } from '../../../kernel/thrown.ts'
 import { indexByClaim, podsOfClaim } from '../framework/claims-of-pods.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../text/marked-text.ts'
 import { claimFor, externalProvisioner, mismatchOf } from './binding.ts'
 import type { BinderStore } from './store.ts'
 import { anyKind } from '../../../api/client/reconcile-record.ts'
@@ -102,21 +102,21 @@ export class ClaimSync {
     this.#because(
       claim,
       () =>
-        `claim ${code(claim.metadata.name)} requests ${claim.spec?.resources?.requests?.['storage']}, and the volume has ${volume.spec?.capacity?.['storage']}`,
+        prose`claim ${code(claim.metadata.name)} requests ${claim.spec?.resources?.requests?.['storage']}, and the volume has ${volume.spec?.capacity?.['storage']}`,
     )
     return this.#store.bind(volume, claim)
   }
 
-  #because(claim: PersistentVolumeClaim, reason: () => string): void {
+  #because(claim: PersistentVolumeClaim, reason: () => Prose): void {
     this.#context.because(claimPrefix + keyOf(claim), anyKind, reason)
   }
 
-  #waits(claim: PersistentVolumeClaim, saw: string, awaits: readonly ObjectKey[], isFault = false): void {
+  #waits(claim: PersistentVolumeClaim, saw: Prose, awaits: readonly ObjectKey[], isFault = false): void {
     this.#context.decided(claimPrefix + keyOf(claim), {
       type: 'waits',
       object: objectKeyOf('PersistentVolumeClaim', claim),
       saw,
-      action: `leaves claim ${code(claim.metadata.name)} Pending`,
+      action: prose`leaves claim ${code(claim.metadata.name)} Pending`,
       awaits,
       isFault,
     })
@@ -161,7 +161,7 @@ export class ClaimSync {
       : volume.spec?.claimRef
         ? 'belongs to another claim'
         : 'does not match it'
-    const saw = `the claim names volume ${code(volumeName)}, which ${obstacle}`
+    const saw = prose`the claim names volume ${code(volumeName)}, which ${obstacle}`
     this.#waits(claim, saw, [`PersistentVolume//${volumeName}`], volume !== undefined)
     this.#because(claim, () => saw)
     await this.#store.setClaimPhase(claim, 'Pending')
@@ -216,7 +216,7 @@ export class ClaimSync {
           compareBytes(a.metadata.name, b.metadata.name),
       )
     if (!newest) return false
-    this.#because(claim, () => `the claim names no StorageClass, and ${code(newest.metadata.name)} is the default`)
+    this.#because(claim, () => prose`the claim names no StorageClass, and ${code(newest.metadata.name)} is the default`)
     this.#assigned.add()
     try {
       await this.#store.updateClaim({ ...claim, spec: { ...claim.spec, storageClassName: newest.metadata.name } })
@@ -235,7 +235,7 @@ export class ClaimSync {
     if (waiting.length === 0)
       this.#waits(
         claim,
-        `StorageClass ${code(storageClassOf(claim))} provides a volume only after a pod that uses the claim has a node (WaitForFirstConsumer)`,
+        prose`StorageClass ${code(storageClassOf(claim))} provides a volume only after a pod that uses the claim has a node (WaitForFirstConsumer)`,
         [`Pod/${claim.metadata.namespace}/*`],
       )
     if (waiting.length === 0)
@@ -262,17 +262,17 @@ export class ClaimSync {
       provisioner = externalProvisioner(storageClass)
     } catch (error) {
       events.event(claim, 'Warning', 'ProvisioningFailed', errorMessage(error))
-      const saw = `${noVolumeFits(claim)}, and StorageClass ${code(className)} ${storageClass ? 'cannot create one' : 'does not exist'}`
+      const saw = prose`${noVolumeFits(claim)}, and StorageClass ${code(className)} ${storageClass ? 'cannot create one' : 'does not exist'}`
       this.#waits(claim, saw, [anyVolume, `StorageClass//${className}`], true)
       return
     }
     const marked = claimFor(claim, provisioner)
     this.#because(
       claim,
-      () => `no volume fits, and StorageClass ${code(className)} has the provisioner ${code(provisioner)}`,
+      () => prose`no volume fits, and StorageClass ${code(className)} has the provisioner ${code(provisioner)}`,
     )
     const saved = marked === claim ? claim : await this.#store.updateClaim(marked)
-    this.#waits(claim, `the provisioner ${code(provisioner)} has not created a volume yet`, [anyVolume])
+    this.#waits(claim, prose`the provisioner ${code(provisioner)} has not created a volume yet`, [anyVolume])
     events.event(
       saved,
       'Normal',

@@ -11,7 +11,7 @@ import {
 import { quote } from '../../../api/machinery/go-text.ts'
 import { keyOf, objectKey } from '../../../api/machinery/object.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../text/marked-text.ts'
 import { unbound } from './binding.ts'
 import type { BinderStore } from './store.ts'
 import { objectKeyOf } from '../../../api/machinery/component-record.ts'
@@ -44,11 +44,11 @@ export class VolumeSync {
     }
     const claim = await this.#claimOf(volume)
     if (!claim) {
-      this.#because(volume, () => `claim ${code(reference.name)} is gone`)
+      this.#because(volume, () => prose`claim ${code(reference.name)} is gone`)
       return this.#release(volume)
     }
     if (!claim.spec?.volumeName) return this.#syncPendingBinding(volume, claim)
-    this.#because(volume, () => `claim ${code(claim.metadata.name)} is bound to ${code(claim.spec?.volumeName)}`)
+    this.#because(volume, () => prose`claim ${code(claim.metadata.name)} is bound to ${code(claim.spec?.volumeName)}`)
     if (claim.spec.volumeName === name) return void (await this.#store.setVolumePhase(volume, 'Bound'))
     const { annotations } = volume.metadata
     // The volume was provisioned for this claim, which then bound to another.
@@ -75,7 +75,7 @@ export class VolumeSync {
     }
   }
 
-  #because({ metadata }: PersistentVolume, reason: () => string): void {
+  #because({ metadata }: PersistentVolume, reason: () => Prose): void {
     this.#context.because(volumePrefix + metadata.name, 'PersistentVolume', reason)
   }
 
@@ -115,7 +115,7 @@ export class VolumeSync {
       this.#context.decided(volumePrefix + volume.metadata.name, {
         type: 'keeps',
         object: objectKeyOf('PersistentVolume', volume),
-        saw: `the reclaim policy of volume ${code(volume.metadata.name)} is Retain`,
+        saw: prose`the reclaim policy of volume ${code(volume.metadata.name)} is Retain`,
         action: 'keeps the volume and its data, and does not give it to another claim',
       })
     if (reclaim.type === 'host-path') return this.#delete(released)

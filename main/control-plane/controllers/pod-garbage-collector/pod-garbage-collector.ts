@@ -18,7 +18,7 @@ import { isNotFound } from '../../../api/machinery/status-error.ts'
 import { timeOr0 } from '../../../api/machinery/time.ts'
 import { disruptPod } from '../framework/disrupt-pod.ts'
 import { indexByNode, podsOnNode } from '../framework/pods-by-node.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../text/marked-text.ts'
 
 /** How long to wait before a missing node counts as deleted, because the cache may not have seen it yet. */
 const quarantineMs = 40_000
@@ -180,9 +180,9 @@ class PodGarbageCollector {
   }
 }
 
-function strandedReason({ spec }: Pod, cause: 'out-of-service' | 'orphaned' | 'unscheduled'): string {
+function strandedReason({ spec }: Pod, cause: 'out-of-service' | 'orphaned' | 'unscheduled'): Prose {
   if (cause === 'unscheduled') return 'the pod is terminating and was never scheduled'
-  return `node ${code(spec?.nodeName)} ${cause === 'orphaned' ? 'no longer exists' : 'is not Ready and is tainted out-of-service'}`
+  return prose`node ${code(spec?.nodeName)} ${cause === 'orphaned' ? 'no longer exists' : 'is not Ready and is tainted out-of-service'}`
 }
 
 function isEvicted({ status }: Pod): boolean {

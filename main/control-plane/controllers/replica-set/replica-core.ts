@@ -35,7 +35,7 @@ import {
 import { podFromTemplate } from '../../../api/workloads/pod-template.ts'
 import { deletionRule } from '../../../api/workloads/deletion-order.ts'
 import { objectKey } from '../../../api/machinery/component-record.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../text/marked-text.ts'
 
 /** Adapts the controller to ReplicaSets or ReplicationControllers. */
 export interface ReplicaOwner<T extends KubeObject> {
@@ -186,7 +186,7 @@ class ReplicaCore<T extends KubeObject> {
         const deletionOrder = deletionRule(active, siblings, plan.remove.length, now)
         const order = deletionOrder ? ` (${deletionOrders[deletionOrder]})` : ''
         return {
-          clause: `${podCountReason(this.#titleOf(set), desired, actual)}${order}`,
+          clause: prose`${podCountReason(this.#titleOf(set), desired, actual)}${order}`,
           values: { type: 'pod-count', owner, desired, actual, deletionOrder },
         }
       },
@@ -223,8 +223,8 @@ class ReplicaCore<T extends KubeObject> {
     return undefined
   }
 
-  #titleOf({ metadata }: T): string {
-    return `${this.#owner.kind.kind} ${code(metadata.name)}`
+  #titleOf({ metadata }: T): Prose {
+    return prose`${this.#owner.kind.kind} ${code(metadata.name)}`
   }
 
   /** The active pods of all ReplicaSets with the same owner, including this one. */

@@ -27,7 +27,7 @@ import { errorMessage } from '../../../kernel/thrown.ts'
 import { OwnWrites } from '../framework/own-writes.ts'
 import { counted } from '../../../api/client/loop/wording.ts'
 import { objectKeyOf } from '../../../api/machinery/component-record.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 
 const podClaimAnnotation = 'resource.kubernetes.io/pod-claim-name'
 const extendedClaimAnnotation = 'resource.kubernetes.io/extended-resource-claim'
@@ -193,7 +193,7 @@ class ResourceClaimController {
       this.#context.because(
         podPrefix + keyOf(pod),
         'ResourceClaim',
-        () => `Pod ${code(name)} got its node without the scheduler`,
+        () => prose`Pod ${code(name)} got its node without the scheduler`,
       )
       this.#ownClaims.wrote(
         await this.#context.client.update(resourceClaimKind, { ...claim, status }, { subresource: 'status' }),
@@ -219,8 +219,8 @@ class ResourceClaimController {
       this.#context.decided(podPrefix + keyOf(pod), {
         type: 'waits',
         object: objectKeyOf('Pod', pod),
-        saw: `ResourceClaimTemplate ${code(resourceClaimTemplateName)} does not exist`,
-        action: `creates no claim for Pod ${code(pod.metadata.name)}`,
+        saw: prose`ResourceClaimTemplate ${code(resourceClaimTemplateName)} does not exist`,
+        action: prose`creates no claim for Pod ${code(pod.metadata.name)}`,
         awaits: [`ResourceClaimTemplate/${namespace}/${resourceClaimTemplateName}`],
         isFault: true,
       })
@@ -245,7 +245,7 @@ class ResourceClaimController {
     this.#context.because(
       podPrefix + keyOf(pod),
       'ResourceClaim',
-      () => `Pod ${code(pod.metadata.name)} asks for a claim from template ${code(resourceClaimTemplateName)}`,
+      () => prose`Pod ${code(pod.metadata.name)} asks for a claim from template ${code(resourceClaimTemplateName)}`,
     )
     let status = 'failure'
     try {

@@ -13,7 +13,7 @@ import { recount, resourcesOf } from '../../../api/kinds/quota/recount.ts'
 import { runningRelease } from '../../../api/machinery/kubernetes-version.ts'
 import { objectKeyOf } from '../../../api/machinery/component-record.ts'
 import { quantityValue } from '../../../api/machinery/quantity.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../text/marked-text.ts'
 
 /** --resource-quota-sync-period: a full recount catches changes that no watch reports. */
 const syncPeriodMs = 5 * 60_000
@@ -104,7 +104,7 @@ export const resourceQuotaController = defineController({
           decided(key, {
             type: 'keeps',
             object: objectKeyOf('ResourceQuota', quota),
-            saw: `the namespace already uses ${used[over]} of ${code(over)}, which is above the limit of ${hard[over]}`,
+            saw: prose`the namespace already uses ${used[over]} of ${code(over)}, which is above the limit of ${hard[over]}`,
             action: 'stops only new objects, and deletes nothing',
           })
       }
@@ -133,11 +133,11 @@ export const resourceQuotaController = defineController({
 })
 
 /** Names the first resource whose usage or limit changed. */
-function usageReason({ used = {}, hard = {} }: ResourceQuotaStatus, old: ResourceQuotaStatus = {}): string {
+function usageReason({ used = {}, hard = {} }: ResourceQuotaStatus, old: ResourceQuotaStatus = {}): Prose {
   const names = Object.keys(hard)
   const name = names.find((each) => used[each] !== old.used?.[each] || hard[each] !== old.hard?.[each]) ?? names[0]
   return name
-    ? `a recount of ${code(name)} gives ${used[name] ?? 'no value'}, with a limit of ${hard[name]}`
+    ? prose`a recount of ${code(name)} gives ${used[name] ?? 'no value'}, with a limit of ${hard[name]}`
     : 'the quota has no limits'
 }
 

@@ -3,7 +3,7 @@ import { configMapKind } from '../../../api/kinds/core/config/config-map.ts'
 import { namespaceKind } from '../../../api/kinds/core/cluster/namespace.ts'
 import { exponentialBounds } from '../../../api/machinery/metrics/buckets.ts'
 import { hasCause, isAlreadyExists, isNotFound, StatusError } from '../../../api/machinery/status-error.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 
 const rootCertificateConfigMap = 'kube-root-ca.crt'
 const descriptionAnnotation = 'kubernetes.io/description'
@@ -40,7 +40,7 @@ export function rootCertificatePublisher(certificate: string): ControllerDefinit
           because(
             namespace,
             'ConfigMap',
-            () => `namespace ${code(namespace)} has no copy of the cluster’s CA certificate`,
+            () => prose`namespace ${code(namespace)} has no copy of the cluster’s CA certificate`,
           )
           const metadata = {
             name: rootCertificateConfigMap,
@@ -64,7 +64,7 @@ export function rootCertificatePublisher(certificate: string): ControllerDefinit
         because(
           namespace,
           'ConfigMap',
-          () => `the copy of the cluster’s CA certificate in namespace ${code(namespace)} was changed`,
+          () => prose`the copy of the cluster’s CA certificate in namespace ${code(namespace)} was changed`,
         )
         const annotations = { ...present.metadata.annotations, [descriptionAnnotation]: description }
         await client.update(configMapKind, { ...present, metadata: { ...present.metadata, annotations }, data })

@@ -2,7 +2,7 @@ import { defineController } from '../../../api/client/controller.ts'
 import { namespaceKind } from '../../../api/kinds/core/cluster/namespace.ts'
 import { serviceAccountKind } from '../../../api/kinds/core/config/service-account.ts'
 import { hasCause, isAlreadyExists } from '../../../api/machinery/status-error.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 
 const defaultName = 'default'
 
@@ -27,7 +27,7 @@ export const serviceAccountController = defineController({
     return async (namespace) => {
       if (namespaces.get(undefined, namespace)?.status?.phase !== 'Active' || accounts.get(namespace, defaultName))
         return undefined
-      because(namespace, 'ServiceAccount', () => `namespace ${code(namespace)} has no default ServiceAccount`)
+      because(namespace, 'ServiceAccount', () => prose`namespace ${code(namespace)} has no default ServiceAccount`)
       try {
         await client.create(serviceAccountKind, {
           apiVersion: 'v1',

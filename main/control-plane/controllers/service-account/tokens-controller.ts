@@ -5,7 +5,7 @@ import { secretKind } from '../../../api/kinds/core/config/secret.ts'
 import { serviceAccountKind } from '../../../api/kinds/core/config/service-account.ts'
 import { keyOf, splitKey } from '../../../api/machinery/object.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 
 const secretType = 'kubernetes.io/service-account-token'
 const nameAnnotation = 'kubernetes.io/service-account.name'
@@ -57,7 +57,7 @@ export function tokensController({ sign, rootCertificate }: TokensControllerOpti
         const { namespace, name } = splitKey(key)
         const secret = secrets.get(namespace, name)
         if (!secret) {
-          because(key, 'ServiceAccount', () => `Secret ${code(name)} no longer exists`)
+          because(key, 'ServiceAccount', () => prose`Secret ${code(name)} no longer exists`)
           for (const { metadata } of accounts.byIndex('secret', key)) await forgetSecret(metadata.name, namespace, name)
           return undefined
         }
@@ -67,7 +67,7 @@ export function tokensController({ sign, rootCertificate }: TokensControllerOpti
           because(
             key,
             'Secret',
-            () => `ServiceAccount ${code(secret.metadata.annotations?.[nameAnnotation])} does not exist`,
+            () => prose`ServiceAccount ${code(secret.metadata.annotations?.[nameAnnotation])} does not exist`,
           )
           const { uid, resourceVersion } = secret.metadata
           await client
@@ -82,7 +82,7 @@ export function tokensController({ sign, rootCertificate }: TokensControllerOpti
         because(
           key,
           'Secret',
-          () => `the Secret lacks the token or the CA for ServiceAccount ${code(account.metadata.name)}`,
+          () => prose`the Secret lacks the token or the CA for ServiceAccount ${code(account.metadata.name)}`,
         )
         await client.update(secretKind, filled).catch(ignoreMissing)
         return undefined

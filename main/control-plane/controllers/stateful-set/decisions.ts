@@ -3,12 +3,12 @@ import type { PersistentVolumeClaim, Pod, StatefulSet } from '../../../api/gener
 import { objectKeyOf, type OwnDecision } from '../../../api/machinery/component-record.ts'
 import { statefulHoldOf, type StatefulHold } from '../../../api/workloads/stateful-set/hold.ts'
 import { unavailabilityText } from '../framework/unavailability-text.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../text/marked-text.ts'
 
 const podKey = (pod: Pod): OwnDecision['object'] => objectKeyOf('Pod', pod)
 const claimKey = (claim: PersistentVolumeClaim): OwnDecision['object'] => objectKeyOf('PersistentVolumeClaim', claim)
-const claimsText = (claims: readonly PersistentVolumeClaim[]): string =>
-  `${claims.length === 1 ? 'claim' : 'claims'} ${namesOf(claims)}`
+const claimsText = (claims: readonly PersistentVolumeClaim[]): Prose =>
+  prose`${claims.length === 1 ? 'claim' : 'claims'} ${namesOf(claims)}`
 
 /** Why a sync that creates and deletes no pod leaves work undone. `revision` is the name of the newest one. */
 export function restingDecision(
@@ -22,13 +22,13 @@ export function restingDecision(
   if (hold.type === 'pod') return waitsForPod(set, hold)
   const object = objectKeyOf('StatefulSet', set)
   const others = hold.outdated.map(podKey)
-  const action = `keeps ${namesOf(hold.outdated)} on the old pod template`
+  const action = prose`keeps ${namesOf(hold.outdated)} on the old pod template`
   return hold.type === 'on-delete'
     ? {
         type: 'waits',
         object,
         saw: 'the update strategy is OnDelete',
-        action: `${action} until you delete the pod`,
+        action: prose`${action} until you delete the pod`,
         awaits: others,
       }
     : {
@@ -55,17 +55,17 @@ function waitsForPod(set: StatefulSet, hold: PodHold): OwnDecision {
   }
 }
 
-function waitText({ blocker, state, isOutdated, step }: PodHold): string {
+function waitText({ blocker, state, isOutdated, step }: PodHold): Prose {
   if (isOutdated && state === 'not-ready')
-    return `leaves ${code(blocker.metadata.name)} on its earlier template until the pod is Ready or you delete it`
-  return `waits before it ${step.verb}s Pod ${code(step.pod)}`
+    return prose`leaves ${code(blocker.metadata.name)} on its earlier template until the pod is Ready or you delete it`
+  return prose`waits before it ${step.verb}s Pod ${code(step.pod)}`
 }
 
 export const reusesClaims = (set: StatefulSet, pod: Pod, claims: readonly PersistentVolumeClaim[]): OwnDecision => ({
   type: 'reuses',
   object: objectKeyOf('StatefulSet', set),
-  saw: `${claimsText(claims)} already ${claims.length === 1 ? 'exists' : 'exist'}`,
-  action: `gives the new Pod ${code(pod.metadata.name)} the same storage, with any data on it`,
+  saw: prose`${claimsText(claims)} already ${claims.length === 1 ? 'exists' : 'exist'}`,
+  action: prose`gives the new Pod ${code(pod.metadata.name)} the same storage, with any data on it`,
   others: claims.map(claimKey),
 })
 
@@ -76,7 +76,7 @@ export const keepsClaims = (
 ): OwnDecision => ({
   type: 'keeps',
   object: objectKeyOf('StatefulSet', set),
-  saw: `the claim retention policy of StatefulSet ${code(set.metadata.name)} is Retain (${code(policy)})`,
-  action: `keeps ${claimsText(claims)} and the data, for a later pod of the same name`,
+  saw: prose`the claim retention policy of StatefulSet ${code(set.metadata.name)} is Retain (${code(policy)})`,
+  action: prose`keeps ${claimsText(claims)} and the data, for a later pod of the same name`,
   others: claims.map(claimKey),
 })

@@ -19,7 +19,7 @@ import {
 import { keyOf } from '../../../api/machinery/object.ts'
 import { errorMessage } from '../../../kernel/thrown.ts'
 import { withFailureOf } from '../../../api/machinery/typed-failure.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 import { keepsClaims, reusesClaims } from './decisions.ts'
 
 const updateTriesMax = 4
@@ -137,7 +137,7 @@ export class StatefulPodControl {
       this.#because(
         keyOf(set),
         `PersistentVolumeClaim/${name}`,
-        () => `each pod of StatefulSet ${code(set.metadata.name)} gets its own claim from volumeClaimTemplates`,
+        () => prose`each pod of StatefulSet ${code(set.metadata.name)} gets its own claim from volumeClaimTemplates`,
       )
       try {
         await this.#client.create(persistentVolumeClaimKind, claim)

@@ -34,7 +34,7 @@ import { controlledBy, indexByController, orphansIn } from '../framework/owner-i
 import { RejectionBackoff, waitsAfterRejection } from '../framework/rejection-backoff.ts'
 import { goneReason } from '../../../api/client/loop/wording.ts'
 import { planStatefulSet, type Revisions, type Step } from '../../../api/workloads/stateful-set/plan.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 import { StatefulPodControl } from './stateful-pod-control.ts'
 import { ordinalOf, revisionNameOf } from '../../../api/workloads/stateful-set/stateful-pods.ts'
 import { differs, statefulStatus } from './status.ts'
@@ -266,7 +266,7 @@ class StatefulSetController {
     if (!differs(set.status, status)) return
     const { client, because } = this.#context
     because(keyOf(set), 'StatefulSet', () =>
-      readyCountReason(`StatefulSet ${code(set.metadata.name)}`, set.spec?.replicas ?? 1, status.readyReplicas),
+      readyCountReason(prose`StatefulSet ${code(set.metadata.name)}`, set.spec?.replicas ?? 1, status.readyReplicas),
     )
     try {
       await client.update(statefulSetKind, { ...set, status }, { subresource: 'status' })

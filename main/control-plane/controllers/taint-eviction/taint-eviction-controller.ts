@@ -14,7 +14,7 @@ import { indexByNode, podsOnNode } from '../framework/pods-by-node.ts'
 import { seconds } from '../../../api/client/loop/wording.ts'
 import { emitWait, objectKeyOf, type OwnDecision } from '../../../api/machinery/component-record.ts'
 import type { Reason } from '../../../api/client/reconcile-record.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 
 /**
  * Evicts pods from nodes with NoExecute taints that they do not tolerate, or whose toleration has expired. Follows
@@ -149,14 +149,19 @@ function toleratesDecision(pod: Pod, node: Node, stayMs: number | undefined): Ow
   const taint = evicting(node).find((each) => tolerationTimeMs([each], pod.spec?.tolerations) === stayMs)
   if (!taint || (stayMs === undefined ? namespace === 'kube-system' : stayMs <= 0)) return undefined
   const object = objectKeyOf('Pod', pod)
-  const saw = `Pod ${code(name)} tolerates the taint ${code(taint.key)} on ${code(node.metadata.name)}`
+  const saw = prose`Pod ${code(name)} tolerates the taint ${code(taint.key)} on ${code(node.metadata.name)}`
   if (stayMs === undefined)
-    return { type: 'keeps', object, saw: `${saw} without a time limit`, action: `does not evict Pod ${code(name)}` }
+    return {
+      type: 'keeps',
+      object,
+      saw: prose`${saw} without a time limit`,
+      action: prose`does not evict Pod ${code(name)}`,
+    }
   return {
     type: 'waits',
     object,
-    saw: `${saw} for ${seconds(stayMs)} (${code('tolerationSeconds')})`,
-    action: `waits ${seconds(stayMs)} before it evicts Pod ${code(name)}`,
+    saw: prose`${saw} for ${seconds(stayMs)} (${code('tolerationSeconds')})`,
+    action: prose`waits ${seconds(stayMs)} before it evicts Pod ${code(name)}`,
     values: { type: 'taint-tolerated', pod: name, node: node.metadata.name, taint: taint.key, toleratedMs: stayMs },
     awaits: [objectKeyOf('Node', node)],
   }
@@ -164,10 +169,12 @@ function toleratesDecision(pod: Pod, node: Node, stayMs: number | undefined): Ow
 
 function evictionReason({ spec }: Pod, node: Node, stayMs: number): Reason {
   const { key = '' } = evicting(node).find((taint) => tolerationTimeMs([taint], spec?.tolerations) === stayMs) ?? {}
-  const taint = `the taint ${code(key.replace('node.kubernetes.io/', ''))} on ${code(node.metadata.name)}`
+  const taint = prose`the taint ${code(key.replace('node.kubernetes.io/', ''))} on ${code(node.metadata.name)}`
   return {
     clause:
-      stayMs > 0 ? `${taint} was tolerated for only ${seconds(stayMs)}` : `${taint} is NoExecute and not tolerated`,
+      stayMs > 0
+        ? prose`${taint} was tolerated for only ${seconds(stayMs)}`
+        : prose`${taint} is NoExecute and not tolerated`,
     values: { type: 'taint-eviction', node: node.metadata.name, taint: key, toleratedMs: Math.max(0, stayMs) },
   }
 }

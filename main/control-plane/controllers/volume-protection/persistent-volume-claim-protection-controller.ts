@@ -9,7 +9,7 @@ import { isNotFound } from '../../../api/machinery/status-error.ts'
 import { claimKeysOf, indexByClaim, mounts, podsOfClaim } from '../framework/claims-of-pods.ts'
 import { isEnabled } from '../../../api/machinery/feature-gates/gates.ts'
 import { runningRelease } from '../../../api/machinery/kubernetes-version.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 import { withUnusedCondition } from './unused-condition.ts'
 import { counted, namesOf } from '../../../api/client/loop/wording.ts'
 import { objectKeyOf } from '../../../api/machinery/component-record.ts'
@@ -56,7 +56,7 @@ export const persistentVolumeClaimProtectionController = defineController({
             key,
             'PersistentVolumeClaim',
             () =>
-              `claim ${code(name)} is used by ${counted(podsOfClaim(pods, key).filter((pod) => !isPodTerminal(pod)).length, 'unfinished pod')}`,
+              prose`claim ${code(name)} is used by ${counted(podsOfClaim(pods, key).filter((pod) => !isPodTerminal(pod)).length, 'unfinished pod')}`,
           )
           const marked = withUnusedCondition(claim, podsOfClaim(pods, key), process.clock.now())
           if (marked) await client.update(persistentVolumeClaimKind, marked, { subresource: 'status' })
@@ -69,7 +69,7 @@ export const persistentVolumeClaimProtectionController = defineController({
         return void decided(key, {
           type: 'waits',
           object: objectKeyOf('PersistentVolumeClaim', claim),
-          saw: `the deleted claim ${code(name)} is still used by Pod ${namesOf(users)}`,
+          saw: prose`the deleted claim ${code(name)} is still used by Pod ${namesOf(users)}`,
           action: 'keeps the claim Terminating until no pod uses it',
           awaits: users.map((pod) => objectKeyOf('Pod', pod)),
         })

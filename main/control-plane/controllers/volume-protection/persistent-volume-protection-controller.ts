@@ -4,7 +4,7 @@ import { persistentVolumeKind } from '../../../api/kinds/core/volume/persistent-
 import { hasFinalizer, withFinalizer, withoutFinalizer } from '../../../api/machinery/object.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
 import { objectKeyOf } from '../../../api/machinery/component-record.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 
 const finalizer = 'kubernetes.io/pv-protection'
 
@@ -36,7 +36,7 @@ export const persistentVolumeProtectionController = defineController({
         return void decided(name, {
           type: 'waits',
           object: objectKeyOf('PersistentVolume', volume),
-          saw: `the deleted volume ${code(name)} is still bound to claim ${code(claim?.name)}`,
+          saw: prose`the deleted volume ${code(name)} is still bound to claim ${code(claim?.name)}`,
           action: 'keeps the volume Terminating until the claim is gone',
           awaits: [`PersistentVolumeClaim/${claim?.namespace}/${claim?.name}`],
         })

@@ -1,5 +1,6 @@
 import type { ApiFailure } from '../../../../preload/contract/evidence.ts'
 import { isNear, nearestName } from '../../../api/machinery/nearest-name.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { causedByComponent } from '../component-cause.ts'
 import { code, evidence, listStep, type Diagnosis, type RuleResult } from '../diagnosis.ts'
 import { didYouMean } from '../rules/advice.ts'
@@ -19,7 +20,7 @@ export function explainApiFailure(call: JudgedCall<ApiFailure>): RuleResult {
     const empty = explainEmptyValue(
       { ...call, pod },
       reason,
-      `${who} calls the API path ${code(request.path)}, in which a name is empty.`,
+      prose`${who} calls the API path ${code(request.path)}, in which a name is empty.`,
     )
     if (empty.suspects) return empty
   }
@@ -38,15 +39,15 @@ export function explainApiFailure(call: JudgedCall<ApiFailure>): RuleResult {
     code: 'unauthenticated',
     reason: user ? 'Anonymous' : 'Unauthorized',
     cause: user
-      ? `${who} calls the API server without a token.`
-      : `The API server does not accept the token of ${who}.`,
+      ? prose`${who} calls the API server without a token.`
+      : prose`The API server does not accept the token of ${who}.`,
     evidence: evidence('spec.serviceAccountName', account),
     next: logStep(pod, "Read the error in the pod's log"),
   }
   if (!user && isReplaced)
     return {
       ...symptom,
-      cause: `${symptom.cause} ServiceAccount ${code(account)} was replaced after the pod started, so the token is for the old one. Restart the pod to get a new token.`,
+      cause: prose`${symptom.cause} ServiceAccount ${code(account)} was replaced after the pod started, so the token is for the old one. Restart the pod to get a new token.`,
     }
   // The same token is accepted by turns, so the servers differ.
   if (!user && call.share?.isIntermittent) {
@@ -54,7 +55,7 @@ export function explainApiFailure(call: JudgedCall<ApiFailure>): RuleResult {
     if (broken) return broken
     return {
       ...symptom,
-      cause: `The token of ${who} is refused in some requests and accepted in others. The API servers may have different settings.`,
+      cause: prose`The token of ${who} is refused in some requests and accepted in others. The API servers may have different settings.`,
       checked: ['the same pod also makes requests that succeed'],
       next: listStep('pods', 'kube-system', "Compare the API servers' service account flags", {
         '-l': 'component=kube-apiserver',
@@ -80,11 +81,11 @@ function missingObject(call: JudgedCall<ApiFailure>): RuleResult {
   if (!near && call.workedAt === undefined) return undefined
   const written = kind ? name : resource
   const setting = near ? callerSetting(call, written) : undefined
-  const wanted = kind ? `${kind} ${code(name)}` : `the resource ${code(resource)}`
+  const wanted = kind ? prose`${kind} ${code(name)}` : prose`the resource ${code(resource)}`
   return {
     code: 'missing-reference',
     reason: 'NotFound',
-    cause: `${who} asks the API server for ${wanted}, which does not exist.${didYouMean(near)}`,
+    cause: prose`${who} asks the API server for ${wanted}, which does not exist.${didYouMean(near)}`,
     suspects: setting && [setting],
     evidence: evidence('Request', `GET ${failure.request.path}`),
     next: setting

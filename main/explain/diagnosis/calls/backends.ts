@@ -1,5 +1,6 @@
 /** A call through a Service that fails on some of its pods, and works on others. */
 import type { Suspect } from '../../../../preload/contract/finding.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { referenceTo, sameReference, type ApiObject } from '../../objects/object.ts'
 import {
   code,
@@ -43,7 +44,7 @@ export function withWorkingBackends(call: JudgedCall, own: RuleResult): RuleResu
     if (own.denial || !(share.isIntermittent || isSplit)) return own
     // The history compares the two sides.
     if (sides && own.checked && !own.suspects?.length) return own
-    const cause = `${own.cause} The last failure was on pod ${code(target.metadata.name)}. Other calls to ${titleOf(service)} work.`
+    const cause = prose`${own.cause} The last failure was on pod ${code(target.metadata.name)}. Other calls to ${titleOf(service)} work.`
     if (suspects[0] === own.suspects?.[0]) return { ...own, cause }
     const compare = listStep('pods', service.metadata.namespace, 'Compare the failing pod with the other replicas', {
       '-l': labelText(service.spec?.selector).replaceAll(' ', ''),
@@ -56,7 +57,7 @@ export function withWorkingBackends(call: JudgedCall, own: RuleResult): RuleResu
   const [culprit] = own.checked ? [] : suspects
   const isVersion = imageOf(target) === imageOf(stranger)
   if (culprit && isVersion && isIn(culprit, partsOf(target, snapshot))) return { ...own, suspects }
-  const effect = `Calls from ${who} fail when they reach ${code(workload.metadata.name)}, and work on the other pods.`
+  const effect = prose`Calls from ${who} fail when they reach ${code(workload.metadata.name)}, and work on the other pods.`
   return {
     ...sharedLabel(service, target, stranger, effect, snapshot),
     path: [service, ...(own.path ?? [])],
@@ -69,7 +70,7 @@ export function sharedLabel(
   service: Stored<'Service'>,
   target: ApiObject,
   stranger: ApiObject,
-  effect: string,
+  effect: Prose,
   snapshot: Snapshot,
 ): Diagnosis {
   const workload = workloadOf(target, snapshot)
@@ -85,7 +86,7 @@ export function sharedLabel(
     reason: 'Shared label',
     isConflict: true,
     cause:
-      `${titleOf(service)} selects the pods of both ${titleOf(working)} and ${titleOf(workload)}, because they all have ${code(labelText(selector))}. ` +
+      prose`${titleOf(service)} selects the pods of both ${titleOf(working)} and ${titleOf(workload)}, because they all have ${code(labelText(selector))}. ` +
       effect,
     suspects: [...labels, fieldOf(service, 'spec.selector')],
     path: [service],
@@ -95,18 +96,18 @@ export function sharedLabel(
           labels[0],
           target,
           snapshot,
-          `If the pods of ${code(workload.metadata.name)} do not belong behind the Service, change their label`,
+          prose`If the pods of ${code(workload.metadata.name)} do not belong behind the Service, change their label`,
         )
       : kubectl('edit', service, narrowingAdvice(target, stranger, working)),
   }
 }
 
-function narrowingAdvice(target: ApiObject, stranger: ApiObject, working: ApiObject): string {
+function narrowingAdvice(target: ApiObject, stranger: ApiObject, working: ApiObject): Prose {
   const template = (working as Stored<'Deployment'>).spec?.template ?? stranger
   const own = Object.entries(template.metadata?.labels ?? {})
   const label = own.find(([key, value]) => target.metadata.labels?.[key] !== value)
-  if (label) return `Add ${code(label.join('='))} to the Service's selector`
-  return `Give the pods of ${code(working.metadata.name)} a label of their own, and add that label to the Service's selector`
+  if (label) return prose`Add ${code(label.join('='))} to the Service's selector`
+  return prose`Give the pods of ${code(working.metadata.name)} a label of their own, and add that label to the Service's selector`
 }
 
 export function imageOf({ spec }: ApiObject): string | undefined {

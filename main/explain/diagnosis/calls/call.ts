@@ -4,6 +4,7 @@ import type { Context } from '../diagnosis.ts'
 import { settingWith } from '../pod-settings.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
 import { trafficClientName } from '../../../../preload/contract/traffic.ts'
+import type { Prose } from '../../../text/marked-text.ts'
 
 /** A failing call, with what each explanation of it needs. */
 export interface JudgedCall<F extends CallFailure = CallFailure> extends FailingCall<F> {
@@ -12,7 +13,7 @@ export interface JudgedCall<F extends CallFailure = CallFailure> extends Failing
   /** Undefined if the caller is a component or a person. */
   readonly pod: Stored<'Pod'> | undefined
   /** The caller, as a sentence names it. */
-  readonly who: string
+  readonly who: Prose
 }
 
 export interface PodCall<F extends CallFailure = CallFailure> extends JudgedCall<F> {

@@ -4,6 +4,7 @@ import { workloadKey } from '../../../api/machinery/workloads.ts'
 import { groupBy } from '../../objects/group-by.ts'
 import { counted } from '../../../text/number.ts'
 import { clockText } from '../../../text/time.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { code, evidence, type Context, type Diagnosis, type Finding, type RuleResult } from '../diagnosis.ts'
 import { partsOf } from '../pod-settings.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
@@ -69,7 +70,7 @@ export function explainCall(failing: FailingCall, context: Context): Diagnosis |
   if (caller.type === 'pod' && (!pod || pod.metadata.deletionTimestamp)) return undefined
   const { who, from } = namesOf(caller, pod, snapshot)
   const call = { ...failing, context, snapshot, pod, who }
-  const effect = (): string => `${who} ${effectOf(failure, snapshot)}`
+  const effect = (): Prose => prose`${who} ${effectOf(failure, snapshot)}`
   const result = withWorkingBackends(call, explain(call)) ?? unexplained(call, effect)
   const origin = result && ('origin' in result ? result.origin : pod)
   if (!result || !origin) return undefined
@@ -83,7 +84,7 @@ export function explainCall(failing: FailingCall, context: Context): Diagnosis |
     ...rest,
     origin,
     ...(!isInherited && 'dialed' in failure && { cause: result.cause + detourText(call, failure) }),
-    effect: `${isSession ? 'A command in ' : ''}${effect()}${share ? ` in ${share.failed} of its last ${share.total} attempts` : ''}.`,
+    effect: prose`${isSession ? 'A command in ' : ''}${effect()}${share ? ` in ${share.failed} of its last ${share.total} attempts` : ''}.`,
     evidence: [...result.evidence, ...evidence(`Calls from ${from}${isSession ? ', by kubectl exec' : ''}`, attempts)],
     // A command that the user tried may have a typo, and does not show that the application is broken.
     warning: result.warning === true || (isCommand(caller) && !isInherited && !failsAnyCaller),
@@ -94,10 +95,10 @@ export function explainCall(failing: FailingCall, context: Context): Diagnosis |
 }
 
 /** Names the caller for a sentence, and for the evidence. */
-function namesOf(caller: Caller, pod: Stored<'Pod'> | undefined, snapshot: Snapshot): { who: string; from: string } {
+function namesOf(caller: Caller, pod: Stored<'Pod'> | undefined, snapshot: Snapshot): { who: Prose; from: string } {
   if (caller.type === 'traffic') return { who: trafficName, from: trafficName }
   if (caller.type === 'machine') {
-    const program = caller.program ? `${code(caller.program)} on ` : ''
+    const program = caller.program ? prose`${code(caller.program)} on ` : ''
     return { who: caller.node ? program + code(caller.node) : computerName, from: caller.node ?? computerName }
   }
   if (caller.type === 'client') return { who: code(caller.program || caller.user), from: caller.user }
@@ -129,7 +130,7 @@ function explain(call: JudgedCall): RuleResult {
   }
 }
 
-function effectOf(failure: CallFailure, snapshot: Snapshot): string {
+function effectOf(failure: CallFailure, snapshot: Snapshot): Prose {
   const pod = 'target' in failure ? podNamed(snapshot, failure.target) : undefined
   const server = pod && nameOf(pod, snapshot)
   switch (failure.type) {
@@ -137,27 +138,28 @@ function effectOf(failure: CallFailure, snapshot: Snapshot): string {
       const { address, port } = failure.dialed
       const service = snapshot.serviceAt(address)?.metadata.name
       if (port === 53) return 'cannot reach the DNS server'
-      return `cannot connect to ${service ? `Service ${code(service)}` : (server ?? code(address))}`
+      return prose`cannot connect to ${service ? prose`Service ${code(service)}` : (server ?? code(address))}`
     }
     case 'name':
-      return `cannot resolve the name ${code(failure.name)}`
+      return prose`cannot resolve the name ${code(failure.name)}`
     case 'http':
-      if (failure.outcome === 'no-answer') return `gets no answer from ${server ?? 'its server'}`
+      if (failure.outcome === 'no-answer') return prose`gets no answer from ${server ?? 'its server'}`
       if (failure.outcome === 'cut')
-        return `gets an incomplete response for ${code(failure.path)} from ${server ?? 'its server'}`
-      if (typeof failure.outcome !== 'number') return `cannot set up TLS with ${server ?? code(failure.dialed.address)}`
-      return `gets HTTP status ${failure.outcome} for ${code(failure.path)} from ${server ?? 'its server'}`
+        return prose`gets an incomplete response for ${code(failure.path)} from ${server ?? 'its server'}`
+      if (typeof failure.outcome !== 'number')
+        return prose`cannot set up TLS with ${server ?? code(failure.dialed.address)}`
+      return prose`gets HTTP status ${failure.outcome} for ${code(failure.path)} from ${server ?? 'its server'}`
     case 'login':
-      return `cannot ${failure.reason === 'not-http' ? 'talk' : 'log in'} to ${server ?? 'its server'}`
+      return prose`cannot ${failure.reason === 'not-http' ? 'talk' : 'log in'} to ${server ?? 'its server'}`
     case 'url':
-      return `cannot send its request with ${code(failure.program)}`
+      return prose`cannot send its request with ${code(failure.program)}`
     case 'api':
       return failure.request.verb
-        ? `cannot ${failure.request.verb} ${code(failure.request.resource || failure.request.path)}`
+        ? prose`cannot ${failure.request.verb} ${code(failure.request.resource || failure.request.path)}`
         : 'cannot use the Kubernetes API'
     case 'eviction':
-      return `cannot evict pod ${code(failure.pod.name)}`
+      return prose`cannot evict pod ${code(failure.pod.name)}`
     case 'webhook':
-      return `cannot call webhook ${code(failure.webhook)}`
+      return prose`cannot call webhook ${code(failure.webhook)}`
   }
 }

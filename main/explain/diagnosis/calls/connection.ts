@@ -3,6 +3,7 @@ import type { ConnectionFailure } from '../../../../preload/contract/evidence.ts
 import { isInternetAddress } from '../../../api/machinery/internet.ts'
 import { splitKey } from '../../../api/machinery/object.ts'
 import { buildCommand } from '../../../text/build-command.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { causedBy, code, evidence, kubectl, listStep, type NextStep, type RuleResult } from '../diagnosis.ts'
 import { causedByComponent } from '../component-cause.ts'
 import { servicePortGap } from '../judges/connection.ts'
@@ -82,7 +83,7 @@ function noEndpoints({ context, who }: Connection, service: Service): RuleResult
     code: 'no-endpoints',
     reason: 'No endpoints',
     failsAnyCaller: true,
-    cause: `${titleOf(service)} has no selector and no ready endpoint, so connections from ${who} are refused.`,
+    cause: prose`${titleOf(service)} has no selector and no ready endpoint, so connections from ${who} are refused.`,
     suspects: [fieldOf(service, 'spec.selector')],
     evidence: [],
     next: kubectl('edit', service, 'Add a selector to the Service, or create an EndpointSlice for it'),
@@ -101,8 +102,8 @@ function refusedByService({ failure, pod, who }: Connection, service: Service): 
     reason: isLocal ? 'No local endpoints' : 'Source not allowed',
     warning: !isLocal,
     cause: isLocal
-      ? `${titleOf(service)} has no endpoint on the node that the connection from ${who} reaches. Its traffic policy is ${code('Local')}, so it does not use endpoints on other nodes.`
-      : `${titleOf(service)} accepts only the addresses in its ${code('loadBalancerSourceRanges')}, and ${who} has the address ${code(pod.status?.podIP)}.`,
+      ? prose`${titleOf(service)} has no endpoint on the node that the connection from ${who} reaches. Its traffic policy is ${code('Local')}, so it does not use endpoints on other nodes.`
+      : prose`${titleOf(service)} accepts only the addresses in its ${code('loadBalancerSourceRanges')}, and ${who} has the address ${code(pod.status?.podIP)}.`,
     suspects: [suspect],
     evidence: evidence('Node of the caller', pod.spec?.nodeName),
     next: kubectl(
@@ -113,9 +114,9 @@ function refusedByService({ failure, pod, who }: Connection, service: Service): 
   }
 }
 
-export function missingPortText(service: Service, port: number, protocol: string, who: string): string {
+export function missingPortText(service: Service, port: number, protocol: string, who: Prose): Prose {
   const has = (service.spec?.ports ?? []).map((each) => `${each.port}/${each.protocol ?? 'TCP'}`).join(', ')
-  return `${who} calls port ${code(`${port}/${protocol}`)} of ${titleOf(service)}, but the Service has only ${code(has)}.`
+  return prose`${who} calls port ${code(`${port}/${protocol}`)} of ${titleOf(service)}, but the Service has only ${code(has)}.`
 }
 
 /** Explains a cluster IP that no rule of kube-proxy translated. */
@@ -130,7 +131,7 @@ function noRule(call: Connection, service: Service): RuleResult {
       origin: service,
       code: 'wrong-address',
       reason: 'Cluster IP from outside',
-      cause: `The cluster IP of ${titleOf(service)} works only inside the cluster.`,
+      cause: prose`The cluster IP of ${titleOf(service)} works only inside the cluster.`,
       evidence: [],
       next: kubectl(
         'describe',
@@ -143,7 +144,7 @@ function noRule(call: Connection, service: Service): RuleResult {
     return explainEmptyValue(
       call,
       'No such port',
-      `${who} calls ${titleOf(service)} on port ${code(0)}, which suggests that its port setting is empty.`,
+      prose`${who} calls ${titleOf(service)} on port ${code(0)}, which suggests that its port setting is empty.`,
     )
   const isProtocol = gap.field === 'protocol'
   const listener = isProtocol ? undefined : listenerPortOf(service, ports[gap.index]?.port, snapshot)
@@ -177,7 +178,7 @@ function noServer(call: Connection, service: Service | undefined): RuleResult {
       code: 'refused',
       reason: 'Dead endpoint',
       failsAnyCaller: true,
-      cause: `${titleOf(service)} sends connections from ${who} to ${code(`${address}:${port}`)}, but nothing answers there.`,
+      cause: prose`${titleOf(service)} sends connections from ${who} to ${code(`${address}:${port}`)}, but nothing answers there.`,
       evidence: [],
       next: listStep(
         'endpointslices',
@@ -191,15 +192,15 @@ function noServer(call: Connection, service: Service | undefined): RuleResult {
   const isAlias = pod.spec?.hostAliases?.some(({ ip }) => ip === address)
   const mayHaveKept = isFree && !setting && !isAlias && !failure.hostsEntry && !isCommand(call.caller)
   const isNode = snapshot.list('Node').some(({ status }) => status?.addresses?.some((each) => each.address === address))
-  const unused = isNode && port >= firstNodePort ? ` No Service has node port ${code(port)}.` : ''
+  const unused = isNode && port >= firstNodePort ? prose` No Service has node port ${code(port)}.` : ''
   const stale =
     mayHaveKept && port !== 53 ? ' The program may have looked up this address when it started. If so, restart it.' : ''
   return {
     code: isFree ? 'wrong-address' : 'refused',
     reason: isFree ? 'No such address' : 'Connection refused',
     cause: isFree
-      ? `${who} calls ${code(`${address}:${port}`)}, but no pod, Service or node has that address.${stale}`
-      : `${who} calls ${code(`${address}:${port}`)}, but nothing listens there.${unused}`,
+      ? prose`${who} calls ${code(`${address}:${port}`)}, but no pod, Service or node has that address.${stale}`
+      : prose`${who} calls ${code(`${address}:${port}`)}, but nothing listens there.${unused}`,
     suspects: setting && [setting],
     evidence: [],
     next: setting
@@ -223,7 +224,7 @@ function strayEndpoint({ failure, pod, who, snapshot, since, lastAt }: Connectio
       origin: service,
       code: 'refused',
       reason: 'Dead endpoint',
-      cause: `${titleOf(service)} sends connections from ${who} to ${code(`${address}:${port}`)}, but none of its pods has that address.`,
+      cause: prose`${titleOf(service)} sends connections from ${who} to ${code(`${address}:${port}`)}, but none of its pods has that address.`,
       checked: ['no pod has that address'],
       evidence: [],
       next: listStep(
@@ -241,7 +242,7 @@ function blocked({ failure, pod, who, caller }: Connection, target: Stored<'Pod'
   const { address, port } = failure.destination
   if (isInternetAddress(address) || (caller.type === 'machine' && !caller.node)) return undefined
   const node = pod.spec?.nodeName ?? ''
-  const to = target ? `node ${code(target.spec?.nodeName)}` : code(address)
+  const to = target ? prose`node ${code(target.spec?.nodeName)}` : code(address)
   const onNode = (line: string, purpose: string): { purpose: string; command: string } => ({
     purpose,
     command: buildCommand(line, [], {}, { node }),
@@ -254,19 +255,19 @@ function blocked({ failure, pod, who, caller }: Connection, target: Stored<'Pod'
     partition: [
       'partition',
       'Partition',
-      `A network partition separates node ${code(node)} from ${to}`,
+      prose`A network partition separates node ${code(node)} from ${to}`,
       ping('Heal the partition'),
     ],
     down: [
       'powered-off',
       'Node down',
-      `${target ? `Node ${code(target.spec?.nodeName)}` : `The machine at ${to}`} is powered off`,
+      prose`${target ? prose`Node ${code(target.spec?.nodeName)}` : prose`The machine at ${to}`} is powered off`,
       ping('Power the machine on'),
     ],
     'no-route': [
       'no-route',
       'No route',
-      `A route between node ${code(node)} and ${to} is missing in at least one direction`,
+      prose`A route between node ${code(node)} and ${to} is missing in at least one direction`,
       onNode('ip route', "List the node's routes"),
     ],
   } as const
@@ -275,14 +276,14 @@ function blocked({ failure, pod, who, caller }: Connection, target: Stored<'Pod'
     : [
         'dropped' as const,
         'Filtered',
-        `A firewall rule between node ${code(node)} and ${to} blocks the packets`,
+        prose`A firewall rule between node ${code(node)} and ${to} blocks the packets`,
         onNode('iptables -S', "List the node's firewall rules"),
       ]
   return {
     code: cause,
     reason,
     failsAnyCaller: cause !== 'dropped',
-    cause: `${what}, so ${who} cannot connect.`,
+    cause: prose`${what}, so ${who} cannot connect.`,
     evidence: evidence('Destination', `${address}:${port}`),
     next,
   }

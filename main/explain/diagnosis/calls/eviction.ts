@@ -10,6 +10,7 @@ import { counted } from '../../../text/number.ts'
 import { twoBudgets } from '../rules/budgets.ts'
 import { titleOf } from '../wording.ts'
 import { roundingText } from '../../../api/kinds/policy/disruption-status.ts'
+import { prose } from '../../../text/marked-text.ts'
 
 export function explainEviction({ failure, snapshot, context }: JudgedCall<EvictionFailure>): RuleResult {
   const pod = podNamed(snapshot, failure.pod)
@@ -42,7 +43,7 @@ export function explainEviction({ failure, snapshot, context }: JudgedCall<Evict
     code: 'disruption-budget',
     reason: 'Eviction refused',
     warning: true,
-    cause: `${titleOf(budget)} requires ${required} to stay available${rounding ? ` (${rounding})` : ''}, so pod ${code(name)} can never be evicted.`,
+    cause: prose`${titleOf(budget)} requires ${required} to stay available${rounding ? ` (${rounding})` : ''}, so pod ${code(name)} can never be evicted.`,
     suspects: present(
       fieldOf(budget, ['spec', field]),
       field === 'minAvailable' && replicas.value !== undefined && replicas,

@@ -7,6 +7,7 @@ import type { Identity } from '../../../api/kinds/rbac/subjects.ts'
 import { isSystemNamespace } from '../../../api/machinery/system-namespace.ts'
 import { referenceTo, type ApiObject } from '../../objects/object.ts'
 import { buildCommand } from '../../../text/build-command.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { code, evidence, type Diagnosis, type RuleResult } from '../diagnosis.ts'
 import { findTypo } from '../typos.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
@@ -52,11 +53,11 @@ export function explainForbidden(call: JudgedCall<ApiFailure>, user: Identity): 
   const held = [...grants.of(user)].filter(({ namespace }) => ['', request.namespace].includes(namespace))
   const roles = present(...held.map((grant) => roleOf(grant, snapshot)))
   const resource = request.subresource ? `${request.resource}/${request.subresource}` : request.resource
-  const action = `${request.verb} ${code(request.isResource ? resource : request.path)}`
+  const action = prose`${request.verb} ${code(request.isResource ? resource : request.path)}`
   const wouldAllow = (role: Role | undefined): boolean =>
     role?.rules?.some((rule) => ruleAllows(request, rule)) ?? false
   const account = subject.namespace ? snapshot.get('ServiceAccount', subject.name, subject.namespace) : undefined
-  const finding = (origin: ApiObject, cause: string, suspects: Suspect[], purpose: string): Diagnosis => ({
+  const finding = (origin: ApiObject, cause: Prose, suspects: Suspect[], purpose: Prose): Diagnosis => ({
     origin,
     code: 'forbidden',
     reason: 'Forbidden',
@@ -96,25 +97,25 @@ export function explainForbidden(call: JudgedCall<ApiFailure>, user: Identity): 
   if (typo)
     return finding(
       typo.object,
-      `${titleOf(typo.object)} has ${code(typo.found)} instead of ${code(typo.wanted)}, so ${who} is not allowed to ${action}.`,
+      prose`${titleOf(typo.object)} has ${code(typo.found)} instead of ${code(typo.wanted)}, so ${who} is not allowed to ${action}.`,
       [fieldOf(typo.object, typo.path)],
-      `Change ${code(typo.found)} to ${code(typo.wanted)}`,
+      prose`Change ${code(typo.found)} to ${code(typo.wanted)}`,
     )
 
-  const refused = `${who} is not allowed to ${action}`
+  const refused = prose`${who} is not allowed to ${action}`
   const empty = granting.find(({ subjects, metadata }) => !subjects?.length && metadata.name !== 'system:node')
   if (empty)
     return finding(
       empty,
-      `${titleOf(empty)} has no subjects, so ${refused}.`,
+      prose`${titleOf(empty)} has no subjects, so ${refused}.`,
       [fieldOf(empty, 'subjects')],
-      `Add ${subjectTitle} to the binding's subjects`,
+      prose`Add ${subjectTitle} to the binding's subjects`,
     )
   const ruleless = roles.find(({ rules }) => !rules?.length)
   if (ruleless)
     return finding(
       ruleless,
-      `${titleOf(ruleless)} has no rules, so ${refused}.`,
+      prose`${titleOf(ruleless)} has no rules, so ${refused}.`,
       [fieldOf(ruleless, 'rules')],
       'Add a rule that allows the request',
     )
@@ -132,12 +133,12 @@ export function explainForbidden(call: JudgedCall<ApiFailure>, user: Identity): 
     const kind = unbound.kind.toLowerCase()
     const target = { ...referenceTo(unbound), kind: `${unbound.kind}Binding` }
     const existing = snapshot.find(target)
-    const cause = `${refused}. ${titleOf(unbound)} would allow it, but no binding grants that role.`
+    const cause = prose`${refused}. ${titleOf(unbound)} would allow it, but no binding grants that role.`
     const result = finding(
       unbound,
       cause,
       [existing ? fieldOf(existing, 'roleRef.name') : { target: referenceTo(unbound) }],
-      `Bind the role to ${subjectTitle}`,
+      prose`Bind the role to ${subjectTitle}`,
     )
     const command = buildCommand(`kubectl create ${kind}binding`, [name], {
       '-n': namespace,
@@ -146,7 +147,7 @@ export function explainForbidden(call: JudgedCall<ApiFailure>, user: Identity): 
     })
     return existing
       ? result
-      : { ...result, next: { type: 'repair', purpose: `Bind the role to ${subjectTitle}`, command } }
+      : { ...result, next: { type: 'repair', purpose: prose`Bind the role to ${subjectTitle}`, command } }
   }
   const nearest = nearestRule(grants, user, request)
   const edited = nearest && (nearest.edit.in === 'role' ? roleOf : bindingOf)(nearest.grant, snapshot)
@@ -155,7 +156,7 @@ export function explainForbidden(call: JudgedCall<ApiFailure>, user: Identity): 
       nearest.edit.path[0] === 'metadata'
         ? "Change the binding's namespace to the namespace of the request"
         : 'If the request should be allowed, change this field to cover it'
-    return finding(edited, `${refused}. ${nearest.sentence}`, [fieldOf(edited, nearest.edit.path)], purpose)
+    return finding(edited, prose`${refused}. ${nearest.sentence}`, [fieldOf(edited, nearest.edit.path)], purpose)
   }
   const other = pod && granting.find(({ metadata }) => metadata.namespace === pod.metadata.namespace)
   if (other) {
@@ -163,7 +164,7 @@ export function explainForbidden(call: JudgedCall<ApiFailure>, user: Identity): 
       podField(pod, 'spec.serviceAccountName', snapshot),
       fieldOf(other, 'subjects', other.subjects?.map(({ name }) => name).join(', ')),
     ]
-    const cause = `${who} runs as ServiceAccount ${code(subject.name)}, which is not allowed to ${action}. ${titleOf(other)} grants that permission only to other subjects.`
+    const cause = prose`${who} runs as ServiceAccount ${code(subject.name)}, which is not allowed to ${action}. ${titleOf(other)} grants that permission only to other subjects.`
     return finding(
       other,
       cause,
@@ -178,14 +179,14 @@ export function explainForbidden(call: JudgedCall<ApiFailure>, user: Identity): 
   if (home)
     return finding(
       home,
-      `${refused}, because ${titleOf(home)} has no rule for that request.`,
+      prose`${refused}, because ${titleOf(home)} has no rule for that request.`,
       [{ target: referenceTo(home), field: 'rules' }],
       'If the request should be allowed, add a rule for it to the role',
     )
   const origin = account ?? pod ?? snapshot.get('Namespace', 'kube-system')
   return (
     origin && {
-      ...finding(origin, `${refused}. No role that is bound to ${subjectTitle} allows that request.`, [], ''),
+      ...finding(origin, prose`${refused}. No role that is bound to ${subjectTitle} allows that request.`, [], ''),
       next: {
         purpose: 'List its current permissions. Then bind a role that adds the missing one',
         command: buildCommand('kubectl auth can-i --list', [], { '--as=': user.name, '-n': request.namespace }),

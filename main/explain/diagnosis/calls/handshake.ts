@@ -1,5 +1,6 @@
 /** Requests that end in their TLS handshake. */
 import type { HttpFailure } from '../../../../preload/contract/evidence.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { code, type Diagnosis, type RuleResult } from '../diagnosis.ts'
 import { objectsOn } from '../judges/path.ts'
 import { routeNamed } from '../judges/routes.ts'
@@ -14,7 +15,7 @@ import { routeCause, routeField } from './proxy.ts'
 export function explainHandshake(
   call: PodCall<HttpFailure>,
   target: Stored<'Pod'> | undefined,
-  server: string,
+  server: Prose,
 ): RuleResult {
   const { failure, pod, snapshot, context, who, workedAt } = call
   const { outcome, handshake, host, destination } = failure
@@ -23,15 +24,15 @@ export function explainHandshake(
   const isDefault = outcome === 'untrusted' && handshake?.isDefaultCertificate === true
   const { source, reason } = (isDefault && handshake.route) || {}
   const ingress = source?.kind === 'Ingress' ? routeNamed(source, snapshot) : undefined
-  const error = handshake ? `: ${code(handshake.error)}` : ''
-  let cause = `${who} does not trust the ${isDefault ? 'default ' : ''}certificate of ${server}${error}.`
-  if (outcome === 'tls-refused') cause = `${server} refuses the TLS handshake with ${who}${error}.`
+  const error = handshake ? prose`: ${code(handshake.error)}` : ''
+  let cause: Prose = prose`${who} does not trust the ${isDefault ? 'default ' : ''}certificate of ${server}${error}.`
+  if (outcome === 'tls-refused') cause = prose`${server} refuses the TLS handshake with ${who}${error}.`
   if (outcome === 'not-tls')
-    cause = `${who} uses TLS, but ${server} speaks plain HTTP on port ${code(destination.port)}.`
+    cause = prose`${who} uses TLS, but ${server} speaks plain HTTP on port ${code(destination.port)}.`
   if (ingress)
     cause += reason
-      ? ` The proxy ignores ${titleOf(ingress)}: ${reason}.`
-      : ` ${titleOf(ingress)} gives the proxy no certificate for ${code(host)}.`
+      ? prose` The proxy ignores ${titleOf(ingress)}: ${reason}.`
+      : prose` ${titleOf(ingress)} gives the proxy no certificate for ${code(host)}.`
   const symptom: Diagnosis = {
     origin: pod,
     code: 'tls',

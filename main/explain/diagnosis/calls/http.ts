@@ -1,4 +1,5 @@
 import type { FailingCall, HttpFailure } from '../../../../preload/contract/evidence.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { causedBy, code, condition, type Diagnosis, type RuleResult } from '../diagnosis.ts'
 import { isHandshakeFailure, objectsOn } from '../judges/path.ts'
 import { containersOf } from '../pod-settings.ts'
@@ -49,18 +50,18 @@ function answerText(call: PodCall<HttpFailure>, target: Stored<'Pod'>): Pick<Dia
   if (outcome === 'no-answer')
     return {
       reason: 'No answer',
-      cause: `${server} accepts the connection from ${who}, but sends no HTTP response for ${code(path)}.`,
+      cause: prose`${server} accepts the connection from ${who}, but sends no HTTP response for ${code(path)}.`,
     }
   if (outcome === 'cut')
     return {
       reason: 'Incomplete response',
-      cause: `${server} starts to answer the request from ${who} for ${code(path)}, but only part of the response arrives.`,
+      cause: prose`${server} starts to answer the request from ${who} for ${code(path)}, but only part of the response arrives.`,
     }
   const title = titleOf(workloadOf(target, snapshot))
-  const reports = serverError ? ` The server reports ${code(serverError.replace(/\.$/, ''))}.` : ''
+  const reports = serverError ? prose` The server reports ${code(serverError.replace(/\.$/, ''))}.` : ''
   return {
     reason: `HTTP ${outcome}`,
-    cause: `${title} returns HTTP status ${code(outcome)} when ${who} requests ${code(path)}.${reports}${sentPathText(call)}`,
+    cause: prose`${title} returns HTTP status ${code(outcome)} when ${who} requests ${code(path)}.${reports}${sentPathText(call)}`,
   }
 }
 
@@ -94,7 +95,7 @@ function withRefusal(symptom: Diagnosis, call: PodCall<HttpFailure>, server: Sto
   if (!failure.refusal) return undefined
   const { text, verdict } = explainRefusal({ pod: server.metadata, ...failure.refusal }, snapshot, 'the server')
   if (!verdict) return undefined
-  const cause = `In ${titleOf(workloadOf(server, snapshot))}, ${text}`
+  const cause = prose`In ${titleOf(workloadOf(server, snapshot))}, ${text}`
   const { suspects, fix: next } = verdict
   const checked = ['the server is ready, and none of its own calls explains the error']
   return suspects.length > 0 ? { ...symptom, cause, suspects, next } : { ...symptom, cause, next, checked }
@@ -114,7 +115,7 @@ function withNearPath(symptom: Diagnosis, asked: string, server: Stored<'Pod'>, 
   const suspect = near.input.suspect(near.line)
   return {
     ...symptom,
-    cause: `${symptom.cause} The server has a similar path, ${code(near.path)}, in ${placeOf(near)}.`,
+    cause: prose`${symptom.cause} The server has a similar path, ${code(near.path)}, in ${placeOf(near)}.`,
     suspects: [suspect],
     checked: ['the server is ready, and none of its own calls explains the error'],
     next: editStep(suspect, server, snapshot, 'Use the same path in the caller and in the server'),

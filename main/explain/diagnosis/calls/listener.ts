@@ -1,5 +1,6 @@
 import type { ConnectionFailure } from '../../../../preload/contract/evidence.ts'
 import { isLoopback } from '../../../api/machinery/ip.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { causedBy, code, condition, evidence, type RuleResult } from '../diagnosis.ts'
 import { listenerGap, outranksPolicy } from '../judges/connection.ts'
 import { partsOf } from '../pod-settings.ts'
@@ -61,8 +62,8 @@ export function explainListener(
       code: 'refused' as const,
       reason: 'Connection refused',
       cause: isLoopback(address)
-        ? `${who} calls port ${code(port)} in its own pod, but nothing listens on that port.`
-        : `${who} calls ${server} on port ${code(port)}, but that pod does not listen on any port.`,
+        ? prose`${who} calls port ${code(port)} in its own pod, but nothing listens on that port.`
+        : prose`${who} calls ${server} on port ${code(port)}, but that pod does not listen on any port.`,
       next: logStep(target, "Read the pod's log to learn why it does not listen"),
     }
     return explainSymptom(symptom, [target], context)

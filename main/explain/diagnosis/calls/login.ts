@@ -1,5 +1,6 @@
 import type { LoginFailure } from '../../../../preload/contract/evidence.ts'
 import type { Suspect } from '../../../../preload/contract/finding.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { code, condition, kubectl, type Diagnosis, type RuleResult } from '../diagnosis.ts'
 import { objectsOn } from '../judges/path.ts'
 import { passwordsOf, settingWith } from '../pod-settings.ts'
@@ -22,7 +23,7 @@ export function explainLogin(call: PodCall<LoginFailure>): RuleResult {
       origin: pod,
       code: 'error-answer',
       reason: 'Wrong protocol',
-      cause: `Calls from ${who} reach ${server}, which is an HTTP server and does not understand their protocol.`,
+      cause: prose`Calls from ${who} reach ${server}, which is an HTTP server and does not understand their protocol.`,
       path: objectsOn(call, snapshot),
       evidence: [],
       next: logStep(pod, "Read the error in the pod's log"),
@@ -32,14 +33,14 @@ export function explainLogin(call: PodCall<LoginFailure>): RuleResult {
   const what = {
     'no-password': 'the client sends no password',
     'wrong-password': 'the password is wrong',
-    'unknown-user': `there is no user ${code(failure.name)}`,
-    'unknown-database': `there is no database ${code(failure.name)}`,
+    'unknown-user': prose`there is no user ${code(failure.name)}`,
+    'unknown-database': prose`there is no database ${code(failure.name)}`,
   }[failure.reason]
   const symptom: Diagnosis = {
     origin: pod,
     code: 'unauthenticated',
     reason: 'Login refused',
-    cause: `${server} refuses the login from ${who}, because ${what}.`,
+    cause: prose`${server} refuses the login from ${who}, because ${what}.`,
     path: objectsOn(call, snapshot),
     evidence: [],
     next:
@@ -47,7 +48,7 @@ export function explainLogin(call: PodCall<LoginFailure>): RuleResult {
         ? kubectl('describe', pod, 'Check how the client gets its password')
         : logStep(pod, "Read the error in the pod's log"),
   }
-  const blame = (suspects: Suspect[], more = ''): Diagnosis => ({
+  const blame = (suspects: Suspect[], more: Prose = ''): Diagnosis => ({
     ...symptom,
     cause: symptom.cause + more,
     suspects,
@@ -61,7 +62,7 @@ export function explainLogin(call: PodCall<LoginFailure>): RuleResult {
   const agree = sent.some(({ value }) => expected.some((each) => each.value === value))
   if (failure.reason !== 'wrong-password') return explained
   const old = oldPassword(pod, target, agree, snapshot)
-  if (old) return { ...symptom, ...old, cause: `${symptom.cause} ${old.cause}` }
+  if (old) return { ...symptom, ...old, cause: prose`${symptom.cause} ${old.cause}` }
   if (!sent[0] || !expected[0]) return explained
   if (agree) {
     const same =
@@ -75,7 +76,7 @@ export function explainLogin(call: PodCall<LoginFailure>): RuleResult {
     return {
       ...blame(
         [suspect],
-        ` One pod's password ends with a line break. ${code('echo')} adds one unless you use ${code('echo -n')}.`,
+        prose` One pod's password ends with a line break. ${code('echo')} adds one unless you use ${code('echo -n')}.`,
       ),
       next: editStep(suspect, pod, snapshot, 'Store the password without the line break'),
     }

@@ -3,6 +3,7 @@ import { isAliasOfAddress } from '../../../api/kinds/discovery/service-endpoints
 import { nameKind } from '../../../api/machinery/internet.ts'
 import { nearestName } from '../../../api/machinery/nearest-name.ts'
 import { workloadKey } from '../../../api/machinery/workloads.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { causedByComponent } from '../component-cause.ts'
 import { causedBy, code, condition, evidence, kubectl, listStep, type RuleResult } from '../diagnosis.ts'
 import { lookUpName, unknownName } from '../judges/name.ts'
@@ -24,7 +25,7 @@ const cacheMs = 30_000
 
 export function explainName(call: Lookup): RuleResult {
   const { failure, pod, snapshot } = call
-  if (failure.name === '') return explainEmptyValue(call, 'Name not found', `${call.who} looks up an empty name.`)
+  if (failure.name === '') return explainEmptyValue(call, 'Name not found', prose`${call.who} looks up an empty name.`)
   if (failure.status === 'TIMEOUT') return unanswered(call)
   const own = pod.metadata.namespace ?? ''
   const [, port, host = failure.name] = /^_([^.]+)\._(?:tcp|udp|sctp)\.(.+)$/i.exec(failure.name) ?? []
@@ -40,7 +41,7 @@ export function explainName(call: Lookup): RuleResult {
     return {
       code: 'unknown-host',
       reason: 'Name not found',
-      cause: `${call.who} looks up ${code(failure.name)} with custom DNS settings, but ${unknown.text}`,
+      cause: prose`${call.who} looks up ${code(failure.name)} with custom DNS settings, but ${unknown.text}`,
       checked: ['a DNS server answers'],
       path: objectsOn(call, snapshot),
       evidence: evidence('DNS answer', failure.status),
@@ -52,7 +53,7 @@ export function explainName(call: Lookup): RuleResult {
   return {
     code: 'unknown-host',
     reason: 'Name not found',
-    cause: `${call.who} looks up ${code(failure.name)}, but ${unknown.text}`,
+    cause: prose`${call.who} looks up ${code(failure.name)}, but ${unknown.text}`,
     suspects: setting && [setting],
     evidence: evidence('DNS answer', failure.status),
     next:
@@ -74,7 +75,7 @@ function unanswered(call: Lookup): RuleResult {
     causedBy(context, [dns], '') ?? {
       code: 'no-answer',
       reason: 'Lookup timed out',
-      cause: `No DNS server answers when ${who} looks up ${code(failure.name)}.`,
+      cause: prose`No DNS server answers when ${who} looks up ${code(failure.name)}.`,
       checked: ['the queries reach a DNS server', 'CoreDNS has no known problem'],
       path: objectsOn(call, snapshot),
       evidence: evidence('spec.dnsPolicy', pod.spec?.dnsPolicy),
@@ -96,7 +97,7 @@ function notForwarded({ failure, snapshot, who, workedAt }: Lookup, error: strin
     reason: 'Lookup failed',
     // The lab has no internet, so it may never have had an address.
     warning: workedAt === undefined && nameKind(failure.name) === 'public',
-    cause: `When ${who} looks up ${code(failure.name)}, CoreDNS forwards the query to ${code(upstream)}, which does not answer.`,
+    cause: prose`When ${who} looks up ${code(failure.name)}, CoreDNS forwards the query to ${code(upstream)}, which does not answer.`,
     suspects: [fieldOf(corefile, 'data.Corefile', line.trim())],
     path: [corefile],
     evidence: [...evidence('DNS answer', failure.status), ...evidence("CoreDNS's log", error)],
@@ -113,7 +114,7 @@ function unnamedPort(call: Lookup, service: Service, port: string): RuleResult {
   return {
     code: 'unknown-host',
     reason: 'Name not found',
-    cause: `${call.who} looks up ${code(call.failure.name)}, but ${titleOf(service)} has no port named ${code(port)}.`,
+    cause: prose`${call.who} looks up ${code(call.failure.name)}, but ${titleOf(service)} has no port named ${code(port)}.`,
     suspects,
     path: [service],
     evidence: evidence('DNS answer', call.failure.status),
@@ -133,7 +134,7 @@ function unpublishedPeers(call: Lookup, service: Service, peers: readonly Stored
     origin: service,
     code: 'unknown-host',
     reason: 'Name not found',
-    cause: `${who} looks up its peer ${code(failure.name)} before that pod is ready, but ${titleOf(service)} has DNS records only for ready pods.`,
+    cause: prose`${who} looks up its peer ${code(failure.name)} before that pod is ready, but ${titleOf(service)} has DNS records only for ready pods.`,
     suspects: [fieldOf(service, 'spec.publishNotReadyAddresses')],
     path: [service],
     evidence: evidence('DNS answer', failure.status),
@@ -171,27 +172,27 @@ function unresolvedService(call: Lookup, service: Service, domain: string): Rule
     const suspect = podField(pod, dnsPolicy === 'None' ? 'spec.dnsConfig' : 'spec.dnsPolicy', snapshot)
     return {
       ...common,
-      cause: `${who} cannot resolve ${code(failure.name)}, because its ${code('dnsPolicy')} is ${code(dnsPolicy)}${hostNetwork ? ` and it has ${code('hostNetwork')}` : ''}. Such a pod does not get the cluster's DNS settings.`,
+      cause: prose`${who} cannot resolve ${code(failure.name)}, because its ${code('dnsPolicy')} is ${code(dnsPolicy)}${hostNetwork ? prose` and it has ${code('hostNetwork')}` : ''}. Such a pod does not get the cluster's DNS settings.`,
       suspects: present(suspect, dnsPolicy === 'ClusterFirst' && podField(pod, 'spec.hostNetwork', snapshot)),
       next: editStep(
         suspect,
         pod,
         snapshot,
-        `Set ${code('dnsPolicy')} to ${code(hostNetwork ? 'ClusterFirstWithHostNet' : 'ClusterFirst')}`,
+        prose`Set ${code('dnsPolicy')} to ${code(hostNetwork ? 'ClusterFirstWithHostNet' : 'ClusterFirst')}`,
       ),
     }
   }
   if (failure.foreignServer && isCommand(call.caller))
     return {
       ...common,
-      cause: `${who} asks the DNS server ${code(failure.foreignServer)} for ${code(failure.name)}. That server is not the cluster's DNS, so it does not know any Services.`,
+      cause: prose`${who} asks the DNS server ${code(failure.foreignServer)} for ${code(failure.name)}. That server is not the cluster's DNS, so it does not know any Services.`,
       next: listStep('services', 'kube-system', "Look up the address of the cluster's DNS"),
     }
   if (isAliasOfAddress(service))
     return {
       ...common,
       origin: service,
-      cause: `${titleOf(service)} has no DNS record, because its ${code('externalName')} is the IP address ${code(service.spec?.externalName)}. That field must be a host name.`,
+      cause: prose`${titleOf(service)} has no DNS record, because its ${code('externalName')} is the IP address ${code(service.spec?.externalName)}. That field must be a host name.`,
       suspects: [fieldOf(service, 'spec.externalName')],
       next: kubectl(
         'edit',
@@ -208,13 +209,13 @@ function unresolvedService(call: Lookup, service: Service, domain: string): Rule
       return {
         ...common,
         origin: service,
-        cause: `${titleOf(service)} is an alias for ${code(alias)}. The internet's DNS is not simulated, so that name has no address.`,
+        cause: prose`${titleOf(service)} is an alias for ${code(alias)}. The internet's DNS is not simulated, so that name has no address.`,
         next: kubectl('describe', service, "Read the Service's `externalName`"),
       }
     return {
       ...common,
       origin: service,
-      cause: `${titleOf(service)} is an alias for ${code(alias)}, which has no address.${alias.includes('.svc.') ? '' : ' An alias must be a full DNS name, because no search domain is added to it.'}`,
+      cause: prose`${titleOf(service)} is an alias for ${code(alias)}, which has no address.${alias.includes('.svc.') ? '' : ' An alias must be a full DNS name, because no search domain is added to it.'}`,
       suspects: [fieldOf(service, 'spec.externalName')],
       next: kubectl('edit', service, "Correct the Service's `externalName`"),
     }
@@ -230,14 +231,18 @@ function unresolvedService(call: Lookup, service: Service, domain: string): Rule
   if (setting)
     return {
       ...common,
-      cause: `${who} looks up ${code(failure.name)}, but the cluster's DNS does not serve the domain ${code(domain)}. The Service itself exists.`,
+      cause: prose`${who} looks up ${code(failure.name)}, but the cluster's DNS does not serve the domain ${code(domain)}. The Service itself exists.`,
       suspects: [setting],
       next: editStep(setting, pod, snapshot, 'Correct the domain in the name, or leave the domain out'),
     }
   return {
     ...common,
-    cause: `${titleOf(service)} exists, but DNS gives ${who} no address for ${code(failure.name)}.`,
-    checked: ['the Service exists', `the pod's ${code('dnsPolicy')} is ${code(dnsPolicy)}`, 'CoreDNS runs and answers'],
+    cause: prose`${titleOf(service)} exists, but DNS gives ${who} no address for ${code(failure.name)}.`,
+    checked: [
+      'the Service exists',
+      prose`the pod's ${code('dnsPolicy')} is ${code(dnsPolicy)}`,
+      'CoreDNS runs and answers',
+    ],
     path: objectsOn(call, snapshot),
     next: {
       purpose: "Read CoreDNS's configuration, the Corefile",
@@ -263,18 +268,18 @@ function unresolvedMember(call: Lookup, service: Service, host: string): RuleRes
     path: [service],
     evidence: evidence('DNS answer', failure.status),
   }
-  const looksUp = `${who} looks up ${code(failure.name)}, but`
+  const looksUp = prose`${who} looks up ${code(failure.name)}, but`
   if (member && member.spec?.subdomain !== name) {
     const set = snapshot.get('StatefulSet', member.metadata.ownerReferences?.[0]?.name ?? '', namespace)
-    const subdomain = member.spec?.subdomain ? `the subdomain ${code(member.spec.subdomain)}` : 'no subdomain'
+    const subdomain = member.spec?.subdomain ? prose`the subdomain ${code(member.spec.subdomain)}` : 'no subdomain'
     const [kind, field] = set ? ['StatefulSet', 'serviceName'] : ['pod', 'subdomain']
     const suspect = set ? fieldOf(set, 'spec.serviceName') : podField(member, 'spec.subdomain', snapshot)
     return {
       ...common,
       origin: set ?? member,
-      cause: `${looksUp} pod ${code(host)} has ${subdomain}. It gets that DNS name only if its subdomain is ${code(name)}.`,
+      cause: prose`${looksUp} pod ${code(host)} has ${subdomain}. It gets that DNS name only if its subdomain is ${code(name)}.`,
       suspects: present(suspect, callerSetting(call, failure.name)),
-      next: kubectl('get', set ?? member, `Create the ${kind} again, with ${code(field)} set to ${code(name)}`, {
+      next: kubectl('get', set ?? member, prose`Create the ${kind} again, with ${code(field)} set to ${code(name)}`, {
         '-o': 'yaml',
       }),
     }
@@ -293,7 +298,7 @@ function unresolvedMember(call: Lookup, service: Service, host: string): RuleRes
   const suspects = present(callerSetting(call, failure.name, host), set && fieldOf(set, 'spec.replicas'))
   return {
     ...common,
-    cause: `${looksUp} no pod of ${titleOf(service)} has the host name ${code(host)}.${didYouMean(near)}`,
+    cause: prose`${looksUp} no pod of ${titleOf(service)} has the host name ${code(host)}.${didYouMean(near)}`,
     suspects,
     next: listStep('pods', namespace, 'Compare the name with the pods that exist'),
   }

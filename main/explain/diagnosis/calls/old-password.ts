@@ -2,6 +2,7 @@
 import type { ObjectWrite } from '../../../../preload/contract/evidence.ts'
 import type { Suspect } from '../../../../preload/contract/finding.ts'
 import { buildCommand } from '../../../text/build-command.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { fieldAt, parsePath } from '../../objects/field-path.ts'
 import { referenceTo, sameReference, type ApiObject } from '../../objects/object.ts'
 import { code, kubectl, type Finding, type NextStep } from '../diagnosis.ts'
@@ -22,7 +23,7 @@ interface Password {
   /** The key that holds it, or else the variable's name in the pod. */
   readonly field: Suspect
   /** Such as "key `word` of Secret `login`". */
-  readonly place: string
+  readonly place: Prose
   /** When its container started. NaN if that does not run. */
   readonly readAt: number
   /** The write that replaced the value that its source had at that time. */
@@ -65,13 +66,18 @@ function restartStep(pod: Pod, isServer: boolean, snapshot: Snapshot): NextStep 
   const { kind, metadata } = workload
   const loss = isServer ? '. The server will lose any data that is not in a persistent volume' : ''
   if (!['Deployment', 'StatefulSet', 'DaemonSet'].includes(kind))
-    return kubectl('get', pod, `Recreate pod ${code(pod.metadata.name)} so that it reads the new password${loss}`, {
-      '-o': 'yaml',
-    })
+    return kubectl(
+      'get',
+      pod,
+      prose`Recreate pod ${code(pod.metadata.name)} so that it reads the new password${loss}`,
+      {
+        '-o': 'yaml',
+      },
+    )
   return {
     // The user decides whether a server may lose its data.
     type: isServer ? 'edit' : 'repair',
-    purpose: `Restart ${kind} ${code(metadata.name)} so that it reads the new password${loss}`,
+    purpose: prose`Restart ${kind} ${code(metadata.name)} so that it reads the new password${loss}`,
     command: buildCommand('kubectl rollout restart', [kind.toLowerCase(), metadata.name], { '-n': metadata.namespace }),
   }
 }
@@ -92,11 +98,11 @@ function storedPassword(
   const hasChanged = password.changeSince(claim ? createdAt(claim) : password.readAt) !== undefined
   const isOlder = claim && createdAt(claim) + 5 * roundingMs < createdAt(server)
   if (!hasChanged && !(isOlder && mayAgree)) return undefined
-  const rule = `The database reads ${code(password.name)} only when it creates its data directory`
+  const rule = prose`The database reads ${code(password.name)} only when it creates its data directory`
   return {
     cause: hasChanged
-      ? `${rule}. So it still expects the earlier value of ${password.place}.`
-      : `${rule}. The data in ${titleOf(claim!)} is older than the pod, so the database may expect an earlier password.`,
+      ? prose`${rule}. So it still expects the earlier value of ${password.place}.`
+      : prose`${rule}. The data in ${titleOf(claim!)} is older than the pod, so the database may expect an earlier password.`,
     suspects: present(hasChanged && password.field, claim && { target: referenceTo(claim) }),
     checked: hasChanged ? undefined : ['both pods are given the same password'],
     next: kubectl(
@@ -118,7 +124,7 @@ export function oldPassword(client: Pod, server: Pod, agree: boolean, snapshot: 
       const write = password.changeSince(password.readAt)
       if (!write) continue
       return {
-        cause: `${titleOf(workloadOf(pod, snapshot))} still runs with the earlier value of ${password.place}. A container reads its variables only when it starts.`,
+        cause: prose`${titleOf(workloadOf(pod, snapshot))} still runs with the earlier value of ${password.place}. A container reads its variables only when it starts.`,
         suspects: [{ target: referenceTo(pod) }, password.field],
         // A new password is intended, so the fix completes the change and does not undo it.
         history: { change: changeOf({ ...write, edits: editsOf(write) }, undefined) },

@@ -2,6 +2,7 @@ import { unenforcedNodes } from '../../../api/kinds/networking/policy-enforcemen
 import type { ConnectionFailure } from '../../../../preload/contract/evidence.ts'
 import type { Suspect } from '../../../../preload/contract/finding.ts'
 import { workloadKey } from '../../../api/machinery/workloads.ts'
+import { joined, prose, type Prose } from '../../../text/marked-text.ts'
 import { code, evidence, kubectl, labelText, type RuleResult } from '../diagnosis.ts'
 import {
   addressPeer,
@@ -47,13 +48,13 @@ export function policySetOf(snapshot: Snapshot): PolicySet {
 }
 
 /** Adds the namespace of a caller from outside the server's namespace, if a pod elsewhere has the same name. */
-function callerName(who: string, pod: Pod, server: Pod | undefined, snapshot: Snapshot): string {
+function callerName(who: Prose, pod: Pod, server: Pod | undefined, snapshot: Snapshot): Prose {
   const { namespace = '' } = pod.metadata
   if (!server || server.metadata.namespace === namespace || who !== nameOf(pod, snapshot)) return who
   const isShared = snapshot
     .list('Pod')
     .some((each) => each.metadata.namespace !== namespace && nameOf(each, snapshot) === who)
-  return isShared ? `${who} in namespace ${code(namespace)}` : who
+  return isShared ? prose`${who} in namespace ${code(namespace)}` : who
 }
 
 /** Describes the rule that comes nearest to allowing a dropped connection. Undefined if the policies now allow it. */
@@ -87,8 +88,8 @@ export function explainPolicy(
   const who = callerName(call.who, pod, server, snapshot)
   const isMapped = dialed.port !== number && service?.spec?.ports?.some((each) => each.port === dialed.port)
   const portName = isMapped ? 'target port' : 'port'
-  const onPort = `${[number, dialed.port].includes(53) ? 'the DNS port' : portName} ${code(`${number}/${protocol.toUpperCase()}`)}`
-  const callee = `${server ? nameOf(server, snapshot) : destinationName} on ${onPort}`
+  const onPort = prose`${[number, dialed.port].includes(53) ? 'the DNS port' : portName} ${code(`${number}/${protocol.toUpperCase()}`)}`
+  const callee = prose`${server ? nameOf(server, snapshot) : destinationName} on ${onPort}`
   const policies = snapshot.list('NetworkPolicy', origin.metadata.namespace)
   const common = {
     origin,
@@ -110,39 +111,39 @@ export function explainPolicy(
     return {
       ...common,
       cause:
-        `${titleOf(origin)} allows port ${code(dialed.port)} of ${titleOf(service)}, but not its target port ${code(number)}. ` +
-        `${who} calls port ${code(dialed.port)}, but the Service changes that to the target port before any policy is checked.`,
+        prose`${titleOf(origin)} allows port ${code(dialed.port)} of ${titleOf(service)}, but not its target port ${code(number)}. ` +
+        prose`${who} calls port ${code(dialed.port)}, but the Service changes that to the target port before any policy is checked.`,
       suspects: [fieldOf(origin, typoPath(origin, miss, gap, gap.typo))],
-      next: kubectl('edit', origin, `Change port ${code(dialed.port)} to ${code(number)} in the policy`),
+      next: kubectl('edit', origin, prose`Change port ${code(dialed.port)} to ${code(number)} in the policy`),
     }
   if (gap?.typo) {
     const { written, meant } = gap.typo
     const owner =
       holder &&
-      (holder === peer.namespace ? `namespace ${code(holder.metadata.name)}` : nameOf(holder as Pod, snapshot))
+      (holder === peer.namespace ? prose`namespace ${code(holder.metadata.name)}` : nameOf(holder as Pod, snapshot))
     return {
       ...common,
       cause: owner
-        ? `${titleOf(origin)} selects ${code(written)}, but the label of ${owner} has ${code(meant)}. So no rule allows ${who} to call ${callee}.`
-        : `${titleOf(origin)} allows port ${code(written)}, but ${who} calls ${callee}.`,
+        ? prose`${titleOf(origin)} selects ${code(written)}, but the label of ${owner} has ${code(meant)}. So no rule allows ${who} to call ${callee}.`
+        : prose`${titleOf(origin)} allows port ${code(written)}, but ${who} calls ${callee}.`,
       suspects: present(fieldOf(origin, typoPath(origin, miss, gap, gap.typo)), label),
-      next: kubectl('edit', origin, `Change ${code(written)} to ${code(meant)} in the policy`),
+      next: kubectl('edit', origin, prose`Change ${code(written)} to ${code(meant)} in the policy`),
     }
   }
   const policyType = direction === 'ingress' ? 'Ingress' : 'Egress'
   if (gap?.type === 'policyTypes')
     return {
       ...common,
-      cause: `${titleOf(origin)} has a rule that would let ${who} call ${callee}, but the rule has no effect. The policy's ${code('policyTypes')} does not list ${code(policyType)}.`,
+      cause: prose`${titleOf(origin)} has a rule that would let ${who} call ${callee}, but the rule has no effect. The policy's ${code('policyTypes')} does not list ${code(policyType)}.`,
       suspects: [fieldOf(origin, 'spec.policyTypes')],
-      next: kubectl('edit', origin, `Add ${code(policyType)} to the policy's ${code('policyTypes')}`),
+      next: kubectl('edit', origin, prose`Add ${code(policyType)} to the policy's ${code('policyTypes')}`),
     }
   const selectorOf = (policy: Policy): Suspect => fieldOf(policy, 'spec.podSelector')
   if (gap?.type === 'podSelector' && local.pod) {
     const name = nameOf(local.pod as Pod, snapshot)
     return {
       ...common,
-      cause: `${titleOf(origin)} would let ${who} call ${callee}, but it applies to no pod. It selects ${code(gap.miss.wanted)}, and ${name} does not have that label. Meanwhile, ${name} is isolated by ${obstacle.policies.map(code).join(' and ')}.`,
+      cause: prose`${titleOf(origin)} would let ${who} call ${callee}, but it applies to no pod. It selects ${code(gap.miss.wanted)}, and ${name} does not have that label. Meanwhile, ${name} is isolated by ${joined(obstacle.policies.map(code), ' and ')}.`,
       suspects: [
         selectorOf(origin),
         label ?? podField(local.pod as Pod, ['metadata', 'labels', gap.miss.key], snapshot),
@@ -154,9 +155,11 @@ export function explainPolicy(
   const forOthers = (isPlain ? policiesForOthers(direction, from, to, port) : []).flatMap(
     ({ name, namespace }) => snapshot.get('NetworkPolicy', name, namespace) ?? [],
   )
-  const unselected = forOthers[0] ? ` ${titleOf(forOthers[0])} would allow the call, but it selects other pods.` : ''
+  const unselected = forOthers[0]
+    ? prose` ${titleOf(forOthers[0])} would allow the call, but it selects other pods.`
+    : ''
   const hidden = seenAs
-    ? ` The policy sees the address ${code(seenAs)}, because a node replaced the caller's address with its own.`
+    ? prose` The policy sees the address ${code(seenAs)}, because a node replaced the caller's address with its own.`
     : ''
   const rivals = policies.filter((each) => each !== origin && obstacle.policies.includes(each.metadata.name))
   const isOpen = rivals.length + forOthers.length > 0 && isPlain
@@ -164,7 +167,7 @@ export function explainPolicy(
   const nearest = miss.rule === undefined ? '' : `spec.${direction}[${miss.rule}] ${gapsText(miss, from, to, port)}`
   return {
     ...common,
-    cause: `No ${direction} rule of a NetworkPolicy lets ${who} call ${callee}, so the connection is dropped.${hidden}${unselected}`,
+    cause: prose`No ${direction} rule of a NetworkPolicy lets ${who} call ${callee}, so the connection is dropped.${hidden}${unselected}`,
     suspects: present(
       rulesOf(origin),
       gap && 'miss' in gap && gap.miss.typo && label,

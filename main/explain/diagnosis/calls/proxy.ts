@@ -9,6 +9,7 @@ import { editStep, nameOf, titleOf } from '../wording.ts'
 import { podNamed, type JudgedCall, type PodCall } from './call.ts'
 import { fieldAt, parsePath } from '../../objects/field-path.ts'
 import type { Suspect } from '../../../../preload/contract/finding.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { referenceTo, sameReference, type ApiObject } from '../../objects/object.ts'
 
 /** A Service lacks endpoints for a moment whenever its only pod is replaced. */
@@ -92,11 +93,11 @@ export function routeField(route: ApiObject, field: string | undefined): Suspect
 }
 
 /** Says which path the proxy sent, since an application's 404 is about that one. */
-export function sentPathText({ failure: { proxied, outcome, path }, snapshot }: PodCall<HttpFailure>): string {
+export function sentPathText({ failure: { proxied, outcome, path }, snapshot }: PodCall<HttpFailure>): Prose {
   const route = outcome === 404 && proxied?.sentPath ? routeNamed(proxied.route, snapshot) : undefined
   if (!route) return ''
   const sent = proxied!.sentPath
-  return ` ${titleOf(route)} ${sent === path ? 'forwards the path unchanged' : `rewrites the path to ${code(sent)}`}.`
+  return prose` ${titleOf(route)} ${sent === path ? 'forwards the path unchanged' : prose`rewrites the path to ${code(sent)}`}.`
 }
 
 /** Finds the finding of the route that the proxy names, if it is about the part that the request needed. */
@@ -109,7 +110,7 @@ function ownFinding({ context }: JudgedCall, route: ApiObject | undefined, withi
 }
 
 /** Explains a response that the proxy itself gave. `proxy` is its name in a sentence. */
-export function explainProxyAnswer(call: PodCall<HttpFailure>, proxied: Proxied, proxy: string): RuleResult {
+export function explainProxyAnswer(call: PodCall<HttpFailure>, proxied: Proxied, proxy: Prose): RuleResult {
   const { failure, snapshot, context, who, since, lastAt, workedAt } = call
   const { outcome, reason } = proxied
   const route = routeNamed(proxied.route, snapshot)
@@ -125,7 +126,7 @@ export function explainProxyAnswer(call: PodCall<HttpFailure>, proxied: Proxied,
   const leftOut = routeNamed(omitted?.source, snapshot)
   const inherited = advice ? undefined : (routeCause(call) ?? ownFinding(call, leftOut, omitted?.source.field))
   if (inherited) return inherited
-  const answers = `${proxy} returns HTTP status ${code(failure.outcome)} to ${who}`
+  const answers = prose`${proxy} returns HTTP status ${code(failure.outcome)} to ${who}`
   const common = {
     code: 'error-answer' as const,
     reason: `HTTP ${failure.outcome}`,
@@ -141,7 +142,7 @@ export function explainProxyAnswer(call: PodCall<HttpFailure>, proxied: Proxied,
       ...common,
       origin: asking,
       failsAnyCaller: true,
-      cause: `${titleOf(asking)} tells the proxy to connect to the backend with TLS, but ${nameOf(backend, snapshot)} speaks plain HTTP. So ${answers}.`,
+      cause: prose`${titleOf(asking)} tells the proxy to connect to the backend with TLS, but ${nameOf(backend, snapshot)} speaks plain HTTP. So ${answers}.`,
       checked: undefined,
       suspects: [suspect],
       next: editStep(suspect, asking, snapshot, 'Use the same protocol in the route and in the backend'),
@@ -151,22 +152,22 @@ export function explainProxyAnswer(call: PodCall<HttpFailure>, proxied: Proxied,
     return {
       ...common,
       origin: route,
-      cause: `${answers} for ${titleOf(route)}. The proxy's reason is ${code(reason)}.`,
+      cause: prose`${answers} for ${titleOf(route)}. The proxy's reason is ${code(reason)}.`,
       next: kubectl('describe', route, advice ?? "Read the route's rules and events"),
     }
   const why =
     outcome === 'no-route'
-      ? `, because no rule matches host ${code(failure.host)} and path ${code(failure.path)}`
-      : `. The proxy's reason is ${code(reason)}`
+      ? prose`, because no rule matches host ${code(failure.host)} and path ${code(failure.path)}`
+      : prose`. The proxy's reason is ${code(reason)}`
   const { nearest } = proxied
   const missed = leftOut ?? routeNamed(nearest?.source, snapshot)
   const field = leftOut ? omitted?.source.field : nearest && nearestRuleField(nearest)
-  let miss = missed ? ` The closest rule is in ${titleOf(missed)}, but ${nearest?.why}.` : ''
-  if (leftOut) miss = ` The proxy ignores ${titleOf(leftOut)}: ${omitted?.reason}.`
+  let miss: Prose = missed ? prose` The closest rule is in ${titleOf(missed)}, but ${nearest?.why}.` : ''
+  if (leftOut) miss = prose` The proxy ignores ${titleOf(leftOut)}: ${omitted?.reason}.`
   const kinds = new Set(snapshot.sources.routes().map(({ source }) => source.kind.toLowerCase()))
   return {
     ...common,
-    cause: `${answers}${why}.${miss}`,
+    cause: prose`${answers}${why}.${miss}`,
     // A call that once worked has the change on its path as its suspect.
     ...(missed && field && workedAt === undefined && { suspects: [routeField(missed, field)], isSuspected: true }),
     next: listStep([...kinds].join() || 'ingress', '', 'Compare the request with the hosts and paths of the routes', {

@@ -1,6 +1,7 @@
 import type { MachineCaller, TrafficCaller } from '../../../../preload/contract/evidence.ts'
 import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import { trafficClientName } from '../../../../preload/contract/traffic.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { gatewayGroup, groupOf, referenceTo, sameReference, type ApiObject } from '../../objects/object.ts'
 import { kubectl, type Diagnosis } from '../diagnosis.ts'
 import type { Snapshot } from '../snapshot.ts'
@@ -44,6 +45,8 @@ export function withoutClient(
       (each) => !('kind' in each.target && sameReference(each.target, referenceTo(client))),
     ),
     path: found.path?.filter((each) => each !== client),
-    next: isAboutClient ? kubectl('describe', origin, `Read the status and events of ${titleOf(origin)}`) : found.next,
+    next: isAboutClient
+      ? kubectl('describe', origin, prose`Read the status and events of ${titleOf(origin)}`)
+      : found.next,
   }
 }

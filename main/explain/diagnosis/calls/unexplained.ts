@@ -1,5 +1,6 @@
 import { isInternetAddress } from '../../../api/machinery/internet.ts'
 import { isSystemNamespace } from '../../../api/machinery/system-namespace.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import type { ApiObject } from '../../objects/object.ts'
 import { causedBy, condition, evidence, type RuleResult } from '../diagnosis.ts'
 import { objectsOn } from '../judges/path.ts'
@@ -13,7 +14,7 @@ const failingMs = 90_000
 const settlesMs = 35_000
 
 /** A call that worked and goes on failing is listed, even if the objects say that it should work. */
-export function unexplained(call: JudgedCall, effect: () => string): RuleResult {
+export function unexplained(call: JudgedCall, effect: () => Prose): RuleResult {
   const { failure, pod, snapshot, context, since, lastAt, workedAt } = call
   if (!pod || workedAt === undefined || lastAt - since < failingMs) return undefined
   if (isSystemNamespace(pod.metadata.namespace ?? '') || failure.type === 'api' || failure.type === 'url')
@@ -39,7 +40,7 @@ export function unexplained(call: JudgedCall, effect: () => string): RuleResult 
   return {
     code: 'unexplained',
     reason: 'Call failing',
-    cause: `${effect()}, although the same call worked before.`,
+    cause: prose`${effect()}, although the same call worked before.`,
     checked: ["the objects on the call's path have no known problem"],
     path,
     evidence: evidence('DNS answer', failure.type === 'name' ? failure.status : undefined),

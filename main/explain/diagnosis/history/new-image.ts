@@ -1,5 +1,6 @@
 /** A container's setting that worked with one image says nothing about the next image, which may need something else. */
 import type { Suspect } from '../../../../preload/contract/finding.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { overlaps, parsePath } from '../../objects/field-path.ts'
 import { sameReference } from '../../objects/object.ts'
 import { code, type Diagnosis } from '../diagnosis.ts'
@@ -30,7 +31,7 @@ export function withNewImage(
   { revision: { current }, edit }: NewImage,
 ): Partial<Diagnosis> {
   return {
-    cause: `${cause} The failure began when the container's image was changed to ${code(String(edit.after))}.`,
+    cause: prose`${cause} The failure began when the container's image was changed to ${code(String(edit.after))}.`,
     symptom: cause,
     suspects: current ? [fieldOf(current, edit.path), ...suspects] : suspects,
     checked: ['the container worked with this setting and an earlier image', ...checked],

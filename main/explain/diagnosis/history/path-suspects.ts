@@ -1,6 +1,7 @@
 /** What to suspect when no rule finds why a call fails. Nothing here is proof, so no suspect has an undo. */
 import type { FailingCall } from '../../../../preload/contract/evidence.ts'
 import type { Suspect } from '../../../../preload/contract/finding.ts'
+import { joined, prose } from '../../../text/marked-text.ts'
 import { referenceTo, sameReference } from '../../objects/object.ts'
 import { kubectl, listStep, type Diagnosis } from '../diagnosis.ts'
 import { differenceOf, sidesOf, type Sides } from '../judges/difference.ts'
@@ -110,12 +111,12 @@ export function withSuspectedChange(
   const others = [...new Set(rest.map((each) => titleOf(each.step.object)))].filter((each) => each !== title)
   const sentences = [
     symptom,
-    `The cause may be ${title}, which ${isGone ? "was on the call's path" : roles[step.role]}. It was ${revision.verb} before the failures began.`,
+    prose`The cause may be ${title}, which ${isGone ? "was on the call's path" : roles[step.role]}. It was ${revision.verb} before the failures began.`,
     started && `The call fails only for the pods that started ${started} that change.`,
-    others.length > 0 && `On the call's path, ${others.slice(0, othersMax).join(' and ')} also changed.`,
+    others.length > 0 && prose`On the call's path, ${joined(others.slice(0, othersMax), ' and ')} also changed.`,
   ]
   return {
-    cause: sentences.filter(Boolean).join(' '),
+    cause: joined(sentences.filter(Boolean), ' '),
     symptom,
     suspects: [suspect],
     isSuspected: true,
@@ -131,7 +132,7 @@ export function withSuspectedSetting(diagnosis: Diagnosis, call: FailingCall, sn
   const sides = checked && sidesOf(call, snapshot)
   if (sides) {
     const { suspect, text } = differenceOf(sides, snapshot)
-    return { cause: `${symptom} ${text}`, symptom, suspects: [suspect], isSuspected: true }
+    return { cause: prose`${symptom} ${text}`, symptom, suspects: [suspect], isSuspected: true }
   }
   const { failure, workedAt } = call
   const isKnown =

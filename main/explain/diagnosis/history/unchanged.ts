@@ -10,6 +10,7 @@ import { editsOf, type Revision } from './revisions.ts'
 import { workloadOf } from '../suspects.ts'
 import { titleOf } from '../wording.ts'
 import { counted } from '../../../text/number.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 
 /** The cluster changes these by itself, which the record of writes leaves out. */
 const selfChanging = ['Node', 'Pod', 'Lease', 'PersistentVolume', 'PersistentVolumeClaim', 'Namespace']
@@ -42,9 +43,9 @@ export function isUnchanged(
 }
 
 /** Says that the setting has worked before, and why it is no longer enough if more pods now need room. */
-function pastText(setting: string, unmet: ReturnType<KnownGood['unmetReplicas']>, isSurging: boolean): string {
+function pastText(setting: string, unmet: ReturnType<KnownGood['unmetReplicas']>, isSurging: boolean): Prose {
   const worked = `This ${setting} worked while there were fewer pods.`
-  if (unmet) return `${worked} ${titleOf(unmet.workload)} now needs room for ${counted(unmet.wanted, 'pod')}.`
+  if (unmet) return prose`${worked} ${titleOf(unmet.workload)} now needs room for ${counted(unmet.wanted, 'pod')}.`
   if (isSurging)
     return `${worked} The rollout needs room for an extra pod, because it starts a new pod before it stops an old one.`
   return `The same ${setting} worked before.`
@@ -69,25 +70,25 @@ export function asSymptom(
   const isSurging = limitsRoom && isAlone && known.isSurging()
   const lacksRoom = unmet !== undefined || isSurging
   const past = pastText(setting, unmet, isSurging)
-  const title = 'kind' in target ? `${target.kind} ${code(target.name)}` : code(target.path)
-  const place = field ? `${code(field)} of ${title}` : title
+  const title = 'kind' in target ? prose`${target.kind} ${code(target.name)}` : code(target.path)
+  const place = field ? prose`${code(field)} of ${title}` : title
   const objects = new Map<string, string>()
   for (const { object, verb } of changes)
-    if (!objects.has(keyOf(object))) objects.set(keyOf(object), `${object.kind} ${code(object.name)} was ${verb}`)
+    if (!objects.has(keyOf(object))) objects.set(keyOf(object), prose`${object.kind} ${code(object.name)} was ${verb}`)
   const named = [...objects.values()].slice(0, namedMax)
   const more = objects.size > namedMax ? ', among other changes' : ''
   const since = named.length > 0 ? ` Before the failure began, ${named.join(' and ')}${more}.` : ''
   return {
-    cause: `${cause} ${past}${since}`,
+    cause: prose`${cause} ${past}${since}`,
     symptom: cause,
     // A limit that fewer pods fitted is still what stops this one.
     suspects: lacksRoom && isAlone ? [{ target, field, value }] : undefined,
     checked: [
-      `${place} has not changed since ${lacksRoom ? 'it worked with fewer pods' : 'it last worked'}`,
+      prose`${place} has not changed since ${lacksRoom ? 'it worked with fewer pods' : 'it last worked'}`,
       ...checked,
     ],
     evidence: [...facts, ...evidence(`Unchanged: ${place.replaceAll('`', '')}`, value)],
     // What still works may depend on the field.
-    next: next.type ? kubectl('describe', origin, `Read the status and events of ${titleOf(origin)}`) : next,
+    next: next.type ? kubectl('describe', origin, prose`Read the status and events of ${titleOf(origin)}`) : next,
   }
 }

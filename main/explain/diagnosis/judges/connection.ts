@@ -4,6 +4,7 @@ import type { Endpoint, Node, Pod, Service, ServicePort } from '../../../api/gen
 import { addressTypesOf, endpointGroups, hasSelector } from '../../../api/kinds/discovery/service-endpoints.ts'
 import { matchesLabels } from '../../../api/machinery/labels.ts'
 import { isPodTerminal, targetPortOf } from '../../../api/machinery/pod.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 
 export type ListenerGap =
   | { readonly type: 'other-address'; readonly address: string }
@@ -24,14 +25,14 @@ export function listenerGap(sockets: readonly Socket[], { protocol, address, por
 /** Says where a refused connection went. The Traffic panel and Problems share these words. */
 export function listenerText(
   gap: ListenerGap,
-  pod: string,
+  pod: Prose,
   port: number,
-  mark: (value: string | number) => string = String,
-): string {
-  if (gap.type === 'no-ports') return `${pod}, where nothing listens on port ${mark(port)}`
+  mark: (value: string | number) => Prose = String,
+): Prose {
+  if (gap.type === 'no-ports') return prose`${pod}, where nothing listens on port ${mark(port)}`
   if (gap.type === 'other-ports')
-    return `port ${mark(port)} of ${pod}, which listens only on ${mark(gap.ports.join(', '))}`
-  return `${pod}, which listens on port ${mark(port)} only at the address ${mark(gap.address)}`
+    return prose`port ${mark(port)} of ${pod}, which listens only on ${mark(gap.ports.join(', '))}`
+  return prose`${pod}, which listens on port ${mark(port)} only at the address ${mark(gap.address)}`
 }
 
 /** A policy also drops a connection to the wrong port, and allowing that port would not help. */

@@ -1,6 +1,7 @@
 /** What differs between the pods with which a call fails and those with which it works? */
 import type { FailingCall, PodName, Split } from '../../../../preload/contract/evidence.ts'
 import type { Suspect } from '../../../../preload/contract/finding.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { fieldAt, leavesOf, pathText, type FieldPath } from '../../objects/field-path.ts'
 import { referenceTo } from '../../objects/object.ts'
 import { podNamed } from '../calls/call.ts'
@@ -38,25 +39,25 @@ function settingsOf(pod: Pod): FieldPath[] {
     .map(({ path }) => path)
 }
 
-export function differenceOf({ end, failing, working }: Sides, snapshot: Snapshot): { suspect: Suspect; text: string } {
+export function differenceOf({ end, failing, working }: Sides, snapshot: Snapshot): { suspect: Suspect; text: Prose } {
   const [[bad], [good]] = [failing, working]
   const divides = (path: FieldPath): boolean =>
     failing.every((pod) => fieldAt(pod, path) === fieldAt(bad, path)) &&
     working.every((pod) => fieldAt(pod, path) !== fieldAt(bad, path))
   const side = end === 'caller' ? 'from' : 'on'
-  const contrast = `The call fails ${side} pod ${code(bad.metadata.name)}, but works ${side} pod ${code(good.metadata.name)}`
+  const contrast = prose`The call fails ${side} pod ${code(bad.metadata.name)}, but works ${side} pod ${code(good.metadata.name)}`
   const field = [...settingsOf(bad), ...settingsOf(good)].find(divides)
   if (field)
     return {
       suspect: podField(bad, field, snapshot),
-      text: `${contrast}. The two pods differ in ${code(pathText(field))}.`,
+      text: prose`${contrast}. The two pods differ in ${code(pathText(field))}.`,
     }
   // One pod alone says nothing about its node.
   const node = failing.length > 1 && divides(['spec', 'nodeName']) && snapshot.get('Node', bad.spec?.nodeName ?? '')
   if (node)
     return {
       suspect: { target: referenceTo(node) },
-      text: `The call fails only ${side} the pods on node ${code(node.metadata.name)}.`,
+      text: prose`The call fails only ${side} the pods on node ${code(node.metadata.name)}.`,
     }
-  return { suspect: { target: referenceTo(bad) }, text: `${contrast}. No setting explains the difference.` }
+  return { suspect: { target: referenceTo(bad) }, text: prose`${contrast}. No setting explains the difference.` }
 }

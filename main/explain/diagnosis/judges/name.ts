@@ -1,6 +1,7 @@
 /** Which Service does a host name stand for, and if none, which was meant? */
 import { nameKind } from '../../../api/machinery/internet.ts'
 import { nearestName } from '../../../api/machinery/nearest-name.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { code } from '../diagnosis.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
 
@@ -37,7 +38,7 @@ export function lookUpName(name: string, namespace: string, snapshot: Snapshot):
 
 export interface UnknownName {
   /** Sentences that follow "…looks up NAME, but". */
-  readonly text: string
+  readonly text: Prose
   /** A Service has nearly that name, or has it in another namespace. */
   readonly hasHint: boolean
 }
@@ -52,10 +53,10 @@ export function unknownName(name: string, namespace: string, snapshot: Snapshot)
     (second === undefined ? undefined : nearestName(second, snapshot.names('Service', namespace)))
   const elsewhere = snapshot.list('Service').find(({ metadata }) => metadata.name === first)
   if (kind === 'ambiguous' && !near && !elsewhere && !snapshot.get('Namespace', second ?? '')) return undefined
-  let hint = ''
-  if (near) hint = ` Did you mean ${code(near)}?`
+  let hint: Prose = ''
+  if (near) hint = prose` Did you mean ${code(near)}?`
   else if (elsewhere)
-    hint = ` Service ${code(first)} is in another namespace, so use ${code(`${first}.${elsewhere.metadata.namespace}`)}.`
-  const scope = second === undefined ? ` in namespace ${code(namespace)}` : ''
-  return { text: `no Service${scope} has that name.${hint}`, hasHint: hint !== '' }
+    hint = prose` Service ${code(first)} is in another namespace, so use ${code(`${first}.${elsewhere.metadata.namespace}`)}.`
+  const scope = second === undefined ? prose` in namespace ${code(namespace)}` : ''
+  return { text: prose`no Service${scope} has that name.${hint}`, hasHint: hint !== '' }
 }

@@ -2,6 +2,7 @@
 import type { RemedyAddon } from '../../../../preload/contract/addons.ts'
 import type { CauseCode } from '../../../../preload/contract/cause-codes.ts'
 import { storageClassOf } from '../../../api/kinds/core/volume/access-modes.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { conditionsOf } from '../../objects/health.ts'
 import { gatewayGroup, type ApiObject } from '../../objects/object.ts'
 import { typeOf, type TypeName } from '../../objects/relations/object-reader.ts'
@@ -14,9 +15,9 @@ export interface Remedy {
   /** A code, a label, and a sentence on what is missing. They make a finding if no rule has one. */
   readonly code: CauseCode
   readonly reason: string
-  readonly lack: string
+  readonly lack: Prose
   /** Whole sentences. */
-  readonly offer: string
+  readonly offer: Prose
   /** Enabling it is all that the user has to do. */
   readonly addon?: RemedyAddon | undefined
   /** Objects with the same key are one problem. */
@@ -25,8 +26,8 @@ export interface Remedy {
 
 type Row<T = ApiObject> = (object: T, snapshot: Snapshot) => Remedy | undefined
 
-const enable = (addon: RemedyAddon): string =>
-  `Enable the add-on ${code(addon)} in Settings, or with ${code(`orrery addon enable LAB ${addon}`)}.`
+const enable = (addon: RemedyAddon): Prose =>
+  prose`Enable the add-on ${code(addon)} in Settings, or with ${code(`orrery addon enable LAB ${addon}`)}.`
 const byAddon = (reason: string, lack: string, addon: RemedyAddon): Remedy => ({
   code: 'no-controller',
   reason,
@@ -74,7 +75,7 @@ const ofIngress: Row<Stored<'Ingress'>> = ({ spec, status }, snapshot) => {
   }
   const remedy = byAddon('No address', 'This lab has no Ingress controller that serves this Ingress.', 'ingress')
   if (wanted === 'nginx') return remedy
-  return { ...remedy, addon: undefined, offer: `${remedy.offer} Then use its IngressClass, ${code('nginx')}.` }
+  return { ...remedy, addon: undefined, offer: prose`${remedy.offer} Then use its IngressClass, ${code('nginx')}.` }
 }
 
 const isAccepted = (object: ApiObject): boolean =>
@@ -85,8 +86,8 @@ function gatewayController(isOwn: boolean, snapshot: Snapshot): Remedy | undefin
   const remedy = byAddon('No controller', 'This lab has no Gateway controller for this GatewayClass.', 'gateway-api')
   const isEnabled = isInstalled(/orrery\/gateway-controller/, snapshot)
   if (isOwn) return isEnabled ? undefined : remedy
-  const use = `the GatewayClass ${code('orrery')}`
-  const offer = isEnabled ? `Use ${use}, which the add-on serves.` : `${remedy.offer} Then use ${use}.`
+  const use = prose`the GatewayClass ${code('orrery')}`
+  const offer = isEnabled ? prose`Use ${use}, which the add-on serves.` : prose`${remedy.offer} Then use ${use}.`
   return { ...remedy, addon: undefined, offer }
 }
 
@@ -105,7 +106,7 @@ const ofGateway: Row = (gateway, snapshot) => {
   const name = (gateway.spec as { gatewayClassName?: string }).gatewayClassName
   const own = snapshot.listOther(gatewayGroup, 'GatewayClass')?.find(({ metadata }) => metadata.name === name)
   if (!own && name === 'cloud-provider-kind') {
-    const offer = `Run ${code(name)} in the terminal to add that GatewayClass.`
+    const offer = prose`Run ${code(name)} in the terminal to add that GatewayClass.`
     return {
       ...byAddon('No controller', 'This lab has no Gateway controller for this GatewayClass.', 'gateway-api'),
       addon: undefined,
@@ -141,14 +142,18 @@ const ofClaim: Row<Stored<'PersistentVolumeClaim'>> = (claim, snapshot) => {
       : byAddon(missing.reason, missing.lack, 'volume-snapshots')
   const local = snapshot.list('StorageClass').find((each) => each.provisioner === 'rancher.io/local-path')
   const hasLocal = isInstalled(/local-path-provisioner/, snapshot)
-  const install = `run ${code('minikube addons enable storage-provisioner-rancher')} on a node. That installs a provisioner, with the default StorageClass ${code('local-path')}`
+  const install = prose`run ${code('minikube addons enable storage-provisioner-rancher')} on a node. That installs a provisioner, with the default StorageClass ${code('local-path')}`
   if (provisioner && foreignProvisioner.test(provisioner)) {
     const instead =
-      local && hasLocal ? `Use the StorageClass ${code(local.metadata.name)} instead` : `To get another one, ${install}`
-    return { ...missing, offer: `Orrery does not simulate the provisioner ${code(provisioner)}. ${instead}.` }
+      local && hasLocal
+        ? prose`Use the StorageClass ${code(local.metadata.name)} instead`
+        : prose`To get another one, ${install}`
+    return { ...missing, offer: prose`Orrery does not simulate the provisioner ${code(provisioner)}. ${instead}.` }
   }
   const isLocal = provisioner ? provisioner === 'rancher.io/local-path' : snapshot.list('StorageClass').length === 0
-  return isLocal && !hasLocal ? { ...missing, offer: `Create a PersistentVolume yourself, or ${install}.` } : undefined
+  return isLocal && !hasLocal
+    ? { ...missing, offer: prose`Create a PersistentVolume yourself, or ${install}.` }
+    : undefined
 }
 
 const ofAutoscaler: Row = (autoscaler, snapshot) => {
@@ -162,9 +167,9 @@ const ofAutoscaler: Row = (autoscaler, snapshot) => {
   return {
     code: 'no-metrics',
     reason: 'No metrics',
-    lack: `Nothing in this lab serves the metrics API ${code(group)}.`,
+    lack: prose`Nothing in this lab serves the metrics API ${code(group)}.`,
     offer: isResource
-      ? `Install metrics-server from its published manifest, or with ${code('minikube addons enable metrics-server')} on a node.`
+      ? prose`Install metrics-server from its published manifest, or with ${code('minikube addons enable metrics-server')} on a node.`
       : 'Orrery does not simulate metrics adapters. Scale on CPU or memory instead.',
   }
 }
@@ -175,7 +180,7 @@ const ofCustomResource: Row = (object, snapshot) => {
   return {
     code: 'not-simulated',
     reason: 'Operator not simulated',
-    lack: `Nothing acts on this ${object.kind}, because its operator ${code(image)} runs as a placeholder.`,
+    lack: prose`Nothing acts on this ${object.kind}, because its operator ${code(image)} runs as a placeholder.`,
     offer: "Orrery does not simulate that operator. Create the operator's objects yourself, or use a real cluster.",
     key: `placeholder ${image}`,
   }

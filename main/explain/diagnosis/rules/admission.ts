@@ -3,6 +3,7 @@ import type { PodMutation } from '../../../../preload/contract/evidence.ts'
 import type { Suspect } from '../../../../preload/contract/finding.ts'
 import { workloadKey } from '../../../api/machinery/workloads.ts'
 import { capitalized } from '../../../../preload/contract/letter-case.ts'
+import { joined, prose } from '../../../text/marked-text.ts'
 import { code, type Context, type Diagnosis, type Finding, type RuleResult } from '../diagnosis.ts'
 import { fieldAt, leavesOf, parsePath, pathText, type FieldPath } from '../../objects/field-path.ts'
 import { referenceTo, sameReference, type ApiObject } from '../../objects/object.ts'
@@ -76,17 +77,17 @@ function setByAdmission(
     if (!found) continue
     const setting = own.suspects?.length ? settingOf(mutator, String(found.value), namespace, snapshot) : undefined
     const suspects = present(setting, suspectOf(mutator))
-    const mutation = own.suspects?.length ? `set ${code(pathText(found.path))}` : 'added this container'
+    const mutation = own.suspects?.length ? prose`set ${code(pathText(found.path))}` : 'added this container'
     return {
       ...own,
-      cause: `${own.cause} ${capitalized(mutator.title)} ${mutation} when the pod was created.`,
+      cause: prose`${own.cause} ${capitalized(mutator.title)} ${mutation} when the pod was created.`,
       suspects,
       path: partsOfAdmitter(mutator, namespace, snapshot),
       next: editStep(
         suspects[0],
         pod,
         snapshot,
-        `Correct what ${mutator.title} adds to new pods, then replace the pods`,
+        prose`Correct what ${mutator.title} adds to new pods, then replace the pods`,
       ),
     }
   }
@@ -101,7 +102,7 @@ function lackedFromAdmission(pod: Pod, own: Finding, mutators: readonly Admitter
   const { snapshot } = context
   const { namespace = '' } = pod.metadata
   const has = new Set(leavesOf(pod.spec).map(({ value }) => String(value)))
-  const words = new Set([own.cause, ...errorsOf(own, snapshot)].join(' ').match(/[\w/][\w./-]{2,}\w/g))
+  const words = new Set(joined([own.cause, ...errorsOf(own, snapshot)], ' ').match(/[\w/][\w./-]{2,}\w/g))
   const missed = [...words].filter((word) => !has.has(word))
   for (const mutator of mutators) {
     const fields = mutationOf(mutator, pod, snapshot)?.fields
@@ -113,22 +114,23 @@ function lackedFromAdmission(pod: Pod, own: Finding, mutators: readonly Admitter
         : /^[A-Z][A-Z\d]*_[A-Z\d_]+$/.test(each) && settingOf(mutator, each, namespace, snapshot),
     )
     if (word === undefined) continue
-    const lack = `The pod was created without ${code(word)}, which ${mutator.title} normally sets`
+    const lack = prose`The pod was created without ${code(word)}, which ${mutator.title} normally sets`
     const mismatch = mismatchOf(mutator, pod, snapshot)
     const failing =
       !mismatch && mutator.webhook && diagnoseWebhook(mutator.object as Configuration, mutator.webhook.index, context)
-    if (failing) return { origin: mutator.object, ...failing, warning: false, effect: `${lack}.` } satisfies Diagnosis
+    if (failing)
+      return { origin: mutator.object, ...failing, warning: false, effect: prose`${lack}.` } satisfies Diagnosis
     const suspects = mismatch?.suspects ?? [suspectOf(mutator)]
     return {
       ...own,
       isSymptom: false,
-      checked: mismatch ? undefined : [`the rules and selectors of ${mutator.title} match the pod`],
+      checked: mismatch ? undefined : [prose`the rules and selectors of ${mutator.title} match the pod`],
       cause: mismatch
-        ? `${own.cause} ${lack}. ${mismatch.why}`
-        : `${own.cause} ${capitalized(mutator.title)} has not set ${code(word)} in this pod.`,
+        ? prose`${own.cause} ${lack}. ${mismatch.why}`
+        : prose`${own.cause} ${capitalized(mutator.title)} has not set ${code(word)} in this pod.`,
       suspects,
       path: partsOfAdmitter(mutator, namespace, snapshot),
-      next: editStep(suspects[0], pod, snapshot, `Make ${mutator.title} apply to the pod, then replace the pod`),
+      next: editStep(suspects[0], pod, snapshot, prose`Make ${mutator.title} apply to the pod, then replace the pod`),
     }
   }
   return undefined

@@ -3,6 +3,7 @@ import type { Suspect } from '../../../../preload/contract/finding.ts'
 import type { MatchResources, MutatingAdmissionPolicyBinding, ParamKind } from '../../../api/generated/types.ts'
 import { matchesSelector, selectorOf } from '../../../api/machinery/labels.ts'
 import { isNear } from '../../../api/machinery/nearest-name.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { code } from '../diagnosis.ts'
 import { fieldAt, leavesOf, type FieldPath } from '../../objects/field-path.ts'
 import { groupOf, referenceTo, type ApiObject } from '../../objects/object.ts'
@@ -18,7 +19,7 @@ const group = 'admissionregistration.k8s.io'
 /** One webhook of a configuration, or a policy. */
 export interface Admitter {
   readonly object: ApiObject
-  readonly title: string
+  readonly title: Prose
   /** Set for a webhook. */
   readonly webhook?: { readonly name: string; readonly index: number }
 }
@@ -35,7 +36,7 @@ export function admittersOf(type: 'Mutating' | 'Validating', snapshot: Snapshot)
     ...configurations.flatMap((object) =>
       (object.webhooks ?? []).map(({ name }, index) => ({
         object,
-        title: `webhook ${code(name)}`,
+        title: prose`webhook ${code(name)}`,
         webhook: { name, index },
       })),
     ),
@@ -110,7 +111,7 @@ export function settingOf(
 
 export interface AdmissionMismatch {
   /** A whole sentence. */
-  readonly why: string
+  readonly why: Prose
   readonly suspects: readonly Suspect[]
 }
 
@@ -133,7 +134,7 @@ function unmatched(
       ...(selector.matchExpressions ?? []).map(({ key }) => key),
     ]
     return {
-      why: `The ${code(field)} of ${titleOf(object)} does not match ${labelled === pod ? 'the pod' : "the pod's namespace"}.`,
+      why: prose`The ${code(field)} of ${titleOf(object)} does not match ${labelled === pod ? 'the pod' : "the pod's namespace"}.`,
       suspects: [
         fieldOf(object, [...path, field]),
         ...keys.map((key) => podField(labelled, ['metadata', 'labels', key], snapshot)),
@@ -153,7 +154,7 @@ function unmatched(
   )
   if (covers || (isBinding && !match[field]?.length)) return undefined
   return {
-    why: `No rule of ${titleOf(object)} matches the creation of a pod.`,
+    why: prose`No rule of ${titleOf(object)} matches the creation of a pod.`,
     suspects: [fieldOf(object, [...path, field])],
   }
 }

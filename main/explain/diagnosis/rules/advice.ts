@@ -5,6 +5,7 @@ import { fieldAt } from '../../objects/field-path.ts'
 import type { ApiObject } from '../../objects/object.ts'
 import { buildCommand } from '../../../text/build-command.ts'
 import { plural } from '../../../text/plural.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { code, condition, kubectl, type NextStep } from '../diagnosis.ts'
 import { isKind, type KindName, type Snapshot } from '../snapshot.ts'
 
@@ -19,22 +20,22 @@ export const namesOf = (snapshot: Snapshot, kind: KindName, namespace = ''): rea
   snapshot.names(kind, namespace)
 
 /** Suggests the name that was probably meant, or else lists a few names. The text is empty or starts with a space. */
-export function alternativesText(wanted: string, names: readonly string[], noun: string): string {
+export function alternativesText(wanted: string, names: readonly string[], noun: string): Prose {
   const suggestion = suggestionText(wanted, names)
   if (suggestion || names.length === 0 || names.length > namesListedMax) return suggestion
-  if (names.length === 1) return ` The only ${noun} is ${code(names[0])}.`
-  return ` The existing ${plural(noun)} are ${proseList(names.map(code), namesListedMax)}.`
+  if (names.length === 1) return prose` The only ${noun} is ${code(names[0])}.`
+  return prose` The existing ${plural(noun)} are ${proseList(names.map(code), namesListedMax)}.`
 }
 
 /** Suggests the name for which `wanted` is probably a typo. The text is empty or starts with a space. */
-export function suggestionText(wanted: string, names: Iterable<string>): string {
+export function suggestionText(wanted: string, names: Iterable<string>): Prose {
   return didYouMean(nearestName(wanted, names))
 }
 
 /** Asks whether a similar name was meant. The question starts with a space, and is empty without a name. */
-export const didYouMean = (name: string | undefined): string => (name ? ` Did you mean ${code(name)}?` : '')
+export const didYouMean = (name: string | undefined): Prose => (name ? prose` Did you mean ${code(name)}?` : '')
 
-export const correctTypoText = (typo: string, name: string): string => `Change ${code(typo)} to ${code(name)}`
+export const correctTypoText = (typo: string, name: string): Prose => prose`Change ${code(typo)} to ${code(name)}`
 
 /** Introduces the command that lists a kind, when an object of that kind is missing. */
 export const checkNameText = (kind: string): string =>
@@ -119,19 +120,24 @@ export function outdatedPodStep({ metadata }: ApiObject, snapshot: Snapshot): Ne
 }
 
 /** Redirects the fix to the object's controller, which would undo an edit or lose it with the object. */
-function controlledStep(object: ApiObject, purpose: string, snapshot: Snapshot): NextStep | undefined {
+function controlledStep(object: ApiObject, purpose: Prose, snapshot: Snapshot): NextStep | undefined {
   const owner = object.metadata.ownerReferences?.find(({ controller }) => controller)
   if (!owner) return undefined
   if (owner.kind === 'Node')
     return {
-      purpose: `${purpose}. Make the change in the static pod's manifest`,
+      purpose: prose`${purpose}. Make the change in the static pod's manifest`,
       command: buildCommand('ls', ['/etc/kubernetes/manifests'], {}, { node: owner.name }),
     }
   return (
     outdatedPodStep(object, snapshot) ??
-    kubectl('get', object, `${purpose}. Make the change in the ${owner.kind} that manages this ${nounOf(object)}`, {
-      '-o': 'yaml',
-    })
+    kubectl(
+      'get',
+      object,
+      prose`${purpose}. Make the change in the ${owner.kind} that manages this ${nounOf(object)}`,
+      {
+        '-o': 'yaml',
+      },
+    )
   )
 }
 
@@ -141,7 +147,7 @@ function controlledStep(object: ApiObject, purpose: string, snapshot: Snapshot):
  */
 export function fixStep(
   { target, field = '' }: Suspect,
-  purpose: string,
+  purpose: Prose,
   shown: ApiObject,
   snapshot: Snapshot,
 ): NextStep {
@@ -155,5 +161,5 @@ export function fixStep(
     object.kind === 'StatefulSet' &&
     shown.metadata.ownerReferences?.[0]?.uid === object.metadata.uid &&
     !condition(shown, 'Ready', 'True')
-  return kubectl('edit', object, isBlocked ? `${purpose}. Then delete pod ${code(shown.metadata.name)}` : purpose)
+  return kubectl('edit', object, isBlocked ? prose`${purpose}. Then delete pod ${code(shown.metadata.name)}` : purpose)
 }

@@ -1,4 +1,5 @@
 /** Leads from the reason for which an autoscaler does not scale to the field that decided it. */
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { containersOf } from '../pod-settings.ts'
 import { leavesOf } from '../../objects/field-path.ts'
 import type { ApiObject } from '../../objects/object.ts'
@@ -25,10 +26,10 @@ const fixedKinds = ['DaemonSet', 'Job', 'CronJob', 'Pod', 'Service']
 /** Explains `FailedGetScale`. Returns undefined if no workload has the target's name. */
 export function wrongTarget(autoscaler: ApiObject, target: ScaleTarget, snapshot: Snapshot): Explanation | undefined {
   const { apiVersion = '', kind, name } = target
-  const blame = (because: string, field: string, fix: string): Explanation => {
+  const blame = (because: Prose, field: string, fix: Prose): Explanation => {
     const suspect = fieldOf(autoscaler, ['spec', 'scaleTargetRef', field])
     return {
-      cause: `${titleOf(autoscaler)} cannot scale ${kind} ${code(name)}, because ${because}.`,
+      cause: prose`${titleOf(autoscaler)} cannot scale ${kind} ${code(name)}, because ${because}.`,
       suspects: [suspect],
       next: fixStep(suspect, fix, autoscaler, snapshot),
     }
@@ -40,7 +41,7 @@ export function wrongTarget(autoscaler: ApiObject, target: ScaleTarget, snapshot
     if (apiVersion === 'apps/v1') return undefined
     const given = apiVersion ? code(`apiVersion: ${apiVersion}`) : 'no `apiVersion`'
     return blame(
-      `its ${code('scaleTargetRef')} has ${given}. A ${kind} belongs to ${code('apps/v1')}`,
+      prose`its ${code('scaleTargetRef')} has ${given}. A ${kind} belongs to ${code('apps/v1')}`,
       'apiVersion',
       'Set `apiVersion` to `apps/v1` in `scaleTargetRef`',
     )
@@ -50,7 +51,7 @@ export function wrongTarget(autoscaler: ApiObject, target: ScaleTarget, snapshot
     return blame(
       `the workload with that name is a ${meant.kind}`,
       'kind',
-      `Change the target's kind from ${code(kind)} to ${code(meant.kind)}`,
+      prose`Change the target's kind from ${code(kind)} to ${code(meant.kind)}`,
     )
   if (!fixedKinds.includes(kind)) return undefined
   return blame(`a ${kind} has no replica count`, 'kind', 'Point `scaleTargetRef` at a Deployment or a StatefulSet')
@@ -68,7 +69,7 @@ export function unmeasurable(
   snapshot: Snapshot,
 ): Explanation | undefined {
   const { resource, container: name } = metricLackIn(message)
-  const opening = `${titleOf(autoscaler)} does not scale ${titleOf(target)}`
+  const opening = prose`${titleOf(autoscaler)} does not scale ${titleOf(target)}`
   const fields = leavesOf(autoscaler.spec, ['spec'])
   // While a rollout replaces the pods, the newest one shows whether the template is still at fault.
   const [pod] = pods.toSorted((a, b) =>
@@ -82,7 +83,7 @@ export function unmeasurable(
     if (!name || !field || names.includes(name)) return undefined
     const suspect = fieldOf(autoscaler, field.path)
     return {
-      cause: `${opening}, because its metric measures container ${code(name)}, which the pods do not have.${alternativesText(name, names, 'container')}`,
+      cause: prose`${opening}, because its metric measures container ${code(name)}, which the pods do not have.${alternativesText(name, names, 'container')}`,
       suspects: [suspect],
       next: fixStep(suspect, "Correct the container's name in the metric", autoscaler, snapshot),
     }
@@ -95,11 +96,11 @@ export function unmeasurable(
   const suspect = podField(pod, [...lacking.path, 'resources', 'requests', resource], snapshot)
   const metric = fields.find(({ path, value }) => path[1] === 'metrics' && value === resource)
   return {
-    cause: `${opening}, because container ${code(lacking.container.name)} has no ${resourceText(resource)} request. The autoscaler measures utilization as a percentage of the requests.`,
+    cause: prose`${opening}, because container ${code(lacking.container.name)} has no ${resourceText(resource)} request. The autoscaler measures utilization as a percentage of the requests.`,
     suspects: present(suspect, metric && fieldOf(autoscaler, metric.path)),
     next: fixStep(
       suspect,
-      `Give container ${code(lacking.container.name)} a ${resourceText(resource)} request`,
+      prose`Give container ${code(lacking.container.name)} a ${resourceText(resource)} request`,
       pod,
       snapshot,
     ),

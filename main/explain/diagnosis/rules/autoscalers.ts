@@ -1,5 +1,6 @@
 /** Autoscalers that control the same pods. They fight, or the controller stops them. */
 import { proseList } from '../../../api/machinery/prose-list.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { groupBy } from '../../objects/group-by.ts'
 import type { ApiObject } from '../../objects/object.ts'
 import { code, condition, conditionEvidence, evidence, kubectl, type Diagnosis } from '../diagnosis.ts'
@@ -40,12 +41,12 @@ export function rivalAutoscalers(autoscaler: ApiObject, snapshot: Snapshot): Dia
   )
   const [newest, oldest] = [rivals[0], rivals.at(-1)]
   if (!newest || !oldest || newest === oldest) return undefined
-  const targets = [...new Set(rivals.map((each) => `${targetOf(each).kind} ${code(targetOf(each).name)}`))]
+  const targets = [...new Set(rivals.map((each) => prose`${targetOf(each).kind} ${code(targetOf(each).name)}`))]
   const names = rivals.map(({ metadata }) => code(metadata.name)).reverse()
   const shared =
     targets.length === 1
-      ? `target the same ${targets[0]}`
-      : `select the same pods, through ${proseList(targets, Infinity)}`
+      ? prose`target the same ${targets[0]}`
+      : prose`select the same pods, through ${proseList(targets, Infinity)}`
   // The controller notices only once each has had a count within its own limits. Until then they fight.
   const isNoticed = rivals.some((each) => condition(each, 'ScalingActive', 'False')?.reason === 'AmbiguousSelector')
   const outcome = isNoticed ? 'none of them scales based on its metrics' : "they can undo each other's changes"
@@ -54,7 +55,7 @@ export function rivalAutoscalers(autoscaler: ApiObject, snapshot: Snapshot): Dia
     code: 'conflict',
     reason: 'AmbiguousSelector',
     isConflict: true,
-    cause: `Autoscalers ${proseList(names, Infinity)} ${shared}, so ${outcome}.`,
+    cause: prose`Autoscalers ${proseList(names, Infinity)} ${shared}, so ${outcome}.`,
     suspects: rivals.map((each) => fieldOf(each, 'spec.scaleTargetRef.name')),
     evidence: [
       ...conditionEvidence(reported),

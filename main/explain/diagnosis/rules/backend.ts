@@ -2,6 +2,7 @@
 import type { FailingCall } from '../../../../preload/contract/evidence.ts'
 import type { Suspect } from '../../../../preload/contract/finding.ts'
 import { nearestName } from '../../../api/machinery/nearest-name.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { causedBy, code, type Context, type Diagnosis } from '../diagnosis.ts'
 import { fieldAt, type FieldPath } from '../../objects/field-path.ts'
 import type { ApiObject } from '../../objects/object.ts'
@@ -14,9 +15,9 @@ type Service = Stored<'Service'>
 
 export interface BrokenReference {
   /** A clause that follows "because". */
-  readonly why: string
+  readonly why: Prose
   /** Further sentences, each after a space. */
-  readonly more?: string
+  readonly more?: Prose
   readonly suspects: readonly Suspect[]
   readonly fix: string
 }
@@ -43,9 +44,9 @@ export function brokenReference(owner: ApiObject, path: FieldPath, snapshot: Sna
   if (snapshot.lacks('Service', name, namespace)) {
     const near = nearestName(name, namesOf(snapshot, 'Service', namespace))
     const other = near ? undefined : snapshot.list('Service').find(({ metadata }) => metadata.name === name)
-    const elsewhere = other ? ` Namespace ${code(other.metadata.namespace)} has a Service with that name.` : ''
+    const elsewhere = other ? prose` Namespace ${code(other.metadata.namespace)} has a Service with that name.` : ''
     return {
-      why: `its Service ${code(name)} does not exist in namespace ${code(namespace)}`,
+      why: prose`its Service ${code(name)} does not exist in namespace ${code(namespace)}`,
       more: didYouMean(near) || elsewhere,
       suspects: [fieldOf(owner, [...path, other ? 'namespace' : 'name'])],
       fix: `Correct the reference to the Service. If its server is gone, delete the ${owner.kind}`,
@@ -55,7 +56,7 @@ export function brokenReference(owner: ApiObject, path: FieldPath, snapshot: Sna
   if (!service || service.spec?.type === 'ExternalName' || service.spec?.ports?.some((each) => each.port === port))
     return undefined
   return {
-    why: `its Service ${code(name)} has no port ${code(port)}`,
+    why: prose`its Service ${code(name)} has no port ${code(port)}`,
     suspects: [fieldOf(owner, [...path, 'port']), fieldOf(service, ['spec', 'ports', 0, 'port'])],
     fix: 'Use a port that the Service has',
   }
@@ -75,7 +76,7 @@ export function failedConnections(service: Service, snapshot: Snapshot): Failing
 /**
  * Explains why the API server gets no good answer from a Service: its connection, the Service, or the pods behind it.
  */
-export function backendCause(service: Service, effect: string, context: Context): Diagnosis | undefined {
+export function backendCause(service: Service, effect: Prose, context: Context): Diagnosis | undefined {
   const { snapshot } = context
   const [dropped] = failedConnections(service, snapshot).flatMap((call) => {
     const pod = call.caller.type === 'pod' ? snapshot.get('Pod', call.caller.pod.name, 'kube-system') : undefined

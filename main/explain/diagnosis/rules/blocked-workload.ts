@@ -3,6 +3,7 @@ import { podsByNode } from '../../../api/workloads/daemon-set/daemon-pods.ts'
 import { blockerOn, updateLimitOf } from '../../../api/workloads/daemon-set/hold.ts'
 import { statefulHoldOf } from '../../../api/workloads/stateful-set/hold.ts'
 import { counted } from '../../../text/number.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import {
   causedBy,
   code,
@@ -20,7 +21,7 @@ type Pod = Stored<'Pod'>
 
 /** A fault that holds a pod whatever its template is. No edit of the template can end it. */
 interface Obstacle {
-  readonly sentence: string
+  readonly sentence: Prose
   /** The pod's node, if that is the fault. */
   readonly node?: Stored<'Node'>
 }
@@ -28,14 +29,14 @@ interface Obstacle {
 function obstacleOf(pod: Pod, context: Context): Obstacle | undefined {
   const { name, deletionTimestamp, finalizers = [] } = pod.metadata
   const node = context.snapshot.get('Node', pod.spec?.nodeName ?? '')
-  const state = `Pod ${code(name)} ${deletionTimestamp ? 'stays Terminating' : 'is not Ready'}`
+  const state = prose`Pod ${code(name)} ${deletionTimestamp ? 'stays Terminating' : 'is not Ready'}`
   if (node && !condition(node, 'Ready', 'True'))
-    return { node, sentence: `${state}, because its node ${code(node.metadata.name)} is NotReady.` }
+    return { node, sentence: prose`${state}, because its node ${code(node.metadata.name)} is NotReady.` }
   if (!deletionTimestamp) return undefined
   const [finalizer] = finalizers
-  if (finalizer) return { sentence: `${state}, because it still has the finalizer ${code(finalizer)}.` }
+  if (finalizer) return { sentence: prose`${state}, because it still has the finalizer ${code(finalizer)}.` }
   // A known cause of the delay, such as a missing CSI driver, is the workload's cause too.
-  return context.diagnose(pod)?.code === 'stuck-deletion' ? { sentence: `${state}.` } : undefined
+  return context.diagnose(pod)?.code === 'stuck-deletion' ? { sentence: prose`${state}.` } : undefined
 }
 
 /** Passes on the error of the pod that blocks. A warning is dropped, because another pod may have an error. */
@@ -57,22 +58,26 @@ export function blockedDaemonSet(set: Stored<'DaemonSet'>, context: Context): Ru
     .filter((pod) => context.diagnose(pod))
   if (blockers.length < limit.pods) return undefined
 
-  const stuck = `The rollout of ${titleOf(set)} is stuck, with ${updated} of ${counted(desired, 'pod')} updated.`
+  const stuck = prose`The rollout of ${titleOf(set)} is stuck, with ${updated} of ${counted(desired, 'pod')} updated.`
   const inherited = causedBy(context, blockers, stuck)
   const obstacles = blockers.flatMap((pod) => obstacleOf(pod, context) ?? [])
   const [obstacle] = obstacles
   if (!obstacle || obstacles.length < limit.pods) return asBlocking(inherited)
   const unavailable = limit.field === 'maxSurge' ? 'unavailable new pod' : 'unavailable pod'
   const repair = obstacle.node
-    ? `Bring node ${code(obstacle.node.metadata.name)} back`
+    ? prose`Bring node ${code(obstacle.node.metadata.name)} back`
     : 'Let the pod finish terminating'
   return {
     code: 'workload-blocked',
     reason: 'Rollout blocked',
     warning: inherited?.warning,
-    cause: `${stuck} ${obstacle.sentence} ${code(limit.field)} allows only ${counted(limit.pods, unavailable)}, so the controller replaces no other pod.`,
+    cause: prose`${stuck} ${obstacle.sentence} ${code(limit.field)} allows only ${counted(limit.pods, unavailable)}, so the controller replaces no other pod.`,
     evidence: [...evidence('status.updatedNumberScheduled', updated), ...evidence('Unavailable pods', blockers.length)],
-    next: kubectl('edit', set, `${repair}, or raise ${code(limit.field)} so that the rollout goes on without that pod`),
+    next: kubectl(
+      'edit',
+      set,
+      prose`${repair}, or raise ${code(limit.field)} so that the rollout goes on without that pod`,
+    ),
   }
 }
 
@@ -84,7 +89,7 @@ export function blockedStatefulSet(set: Stored<'StatefulSet'>, context: Context)
   if (hold?.type !== 'pod') return undefined
   const blocker = hold.blocker as Pod
   const { verb, pod } = hold.step
-  const stuck = `${titleOf(set)} cannot ${verb} pod ${code(pod)}.`
+  const stuck = prose`${titleOf(set)} cannot ${verb} pod ${code(pod)}.`
   const inherited = causedBy(context, [blocker], stuck)
   const obstacle = inherited && obstacleOf(blocker, context)
   if (!obstacle) return asBlocking(inherited)
@@ -96,7 +101,7 @@ export function blockedStatefulSet(set: Stored<'StatefulSet'>, context: Context)
     code: 'workload-blocked',
     reason: 'Waiting for a pod',
     warning: inherited.warning,
-    cause: `${stuck} ${obstacle.sentence} ${rule}`,
+    cause: prose`${stuck} ${obstacle.sentence} ${rule}`,
     evidence: [
       ...evidence('spec.podManagementPolicy', set.spec.podManagementPolicy),
       ...evidence(`Deletion of ${blocker.metadata.name}`, blocker.metadata.deletionTimestamp ?? undefined),
@@ -105,7 +110,7 @@ export function blockedStatefulSet(set: Stored<'StatefulSet'>, context: Context)
       ? kubectl(
           'describe',
           obstacle.node,
-          `Bring node ${code(obstacle.node.metadata.name)} back. If its machine stays off permanently, delete the Node`,
+          prose`Bring node ${code(obstacle.node.metadata.name)} back. If its machine stays off permanently, delete the Node`,
         )
       : kubectl('describe', blocker, 'Find out what keeps the pod from terminating'),
   }

@@ -1,6 +1,7 @@
 /** The API server refuses to evict a pod that two PodDisruptionBudgets select, whatever they allow. */
 import type { PodDisruptionBudget } from '../../../api/generated/types.ts'
 import { isPodActive } from '../../../api/machinery/pod.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { memo } from '../../objects/memo.ts'
 import type { ApiObject } from '../../objects/object.ts'
 import { selects } from '../../objects/workloads.ts'
@@ -41,7 +42,7 @@ export function twoBudgets(budgets: readonly [ApiObject, ApiObject], pod: ApiObj
     reason: 'Eviction refused',
     warning: true,
     isConflict: true,
-    cause: `PodDisruptionBudgets ${code(newer.metadata.name)} and ${code(older.metadata.name)} both select pod ${code(pod.metadata.name)}. A pod with two budgets cannot be evicted, so draining its node fails. When the pod changes, only one budget is updated, so the other budget's counts may be out of date.`,
+    cause: prose`PodDisruptionBudgets ${code(newer.metadata.name)} and ${code(older.metadata.name)} both select pod ${code(pod.metadata.name)}. A pod with two budgets cannot be evicted, so draining its node fails. When the pod changes, only one budget is updated, so the other budget's counts may be out of date.`,
     suspects: [fieldOf(newer, 'spec.selector'), fieldOf(older, 'spec.selector')],
     evidence: evidence('Pod', pod.metadata.name),
     next: kubectl('edit', newer, 'Change a selector so that only one budget selects the pod'),

@@ -34,6 +34,7 @@ import {
   defaultClassAnnotation,
   isDefaultClass,
 } from '../../../api/kinds/storage/storage-class.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 
 type Claim = Stored<'PersistentVolumeClaim'>
 type Volume = Stored<'PersistentVolume'>
@@ -55,11 +56,11 @@ function claimFields(claim: Claim, field: string, snapshot: Snapshot): [Suspect,
   return [own]
 }
 
-function recreate(claim: Claim, cause: string, field: string, fix: string, snapshot: Snapshot): Advice {
+function recreate(claim: Claim, cause: Prose, field: string, fix: Prose, snapshot: Snapshot): Advice {
   const suspects = claimFields(claim, field, snapshot)
   const next = fixStep(suspects[0], fix, claim, snapshot)
   // A StatefulSet keeps using a claim that exists.
-  const purpose = suspects.length > 1 ? `${next.purpose}. Delete the old claim too` : next.purpose
+  const purpose = suspects.length > 1 ? prose`${next.purpose}. Delete the old claim too` : next.purpose
   return { cause, suspects, next: { ...next, purpose } }
 }
 
@@ -74,26 +75,26 @@ interface Difference {
 function differences(claim: Claim, volume: Volume): Difference[] {
   const { spec: wanted, metadata } = claim
   const { spec } = volume
-  const classText = (name: string): string => (name ? `class ${code(name)}` : 'no class')
+  const classText = (name: string): Prose => (name ? prose`class ${code(name)}` : 'no class')
   const mode = wanted?.accessModes?.find((each) => !spec?.accessModes?.includes(each))
   const holder = spec?.claimRef
   const texts: Partial<Record<Obstacle, readonly [text: string, claimField: string, volumeField?: string]>> = {
     class: [
-      `has ${classText(storageClassOf(volume))}, but the claim has ${classText(storageClassOf(claim))}`,
+      prose`has ${classText(storageClassOf(volume))}, but the claim has ${classText(storageClassOf(claim))}`,
       classField(claim),
       classField(volume),
     ],
     size: [
-      `has only ${amountText('storage', spec?.capacity?.['storage'])}, but the claim requests ${quantityText('storage', wanted?.resources?.requests?.['storage'])}`,
+      prose`has only ${amountText('storage', spec?.capacity?.['storage'])}, but the claim requests ${quantityText('storage', wanted?.resources?.requests?.['storage'])}`,
       'spec.resources.requests.storage',
       'spec.capacity.storage',
     ],
-    accessModes: [`does not offer access mode ${code(mode)}, which the claim requests`, 'spec.accessModes'],
-    volumeMode: [`has volume mode ${code(spec?.volumeMode)}, which differs from the claim's`, 'spec.volumeMode'],
+    accessModes: [prose`does not offer access mode ${code(mode)}, which the claim requests`, 'spec.accessModes'],
+    volumeMode: [prose`has volume mode ${code(spec?.volumeMode)}, which differs from the claim's`, 'spec.volumeMode'],
     attributes: ['has a different VolumeAttributesClass from the claim', 'spec.volumeAttributesClassName'],
     selector: ["does not have the labels that the claim's selector requires", 'spec.selector', 'metadata.labels'],
     claimed: [
-      `is reserved for ${holder?.name === metadata.name ? 'an earlier claim with the same name,' : 'claim'} ${code(`${holder?.namespace}/${holder?.name}`)}`,
+      prose`is reserved for ${holder?.name === metadata.name ? 'an earlier claim with the same name,' : 'claim'} ${code(`${holder?.namespace}/${holder?.name}`)}`,
       '',
       'spec.claimRef',
     ],
@@ -143,19 +144,19 @@ export function nearestVolume(
   const { volume, found } = nearest
   const name = code(volume.metadata.name)
   const opening = volumeName
-    ? `${titleOf(claim)} cannot be bound, because PersistentVolume ${name}`
-    : `No available PersistentVolume matches ${titleOf(claim)}. The closest match, ${name},`
+    ? prose`${titleOf(claim)} cannot be bound, because PersistentVolume ${name}`
+    : prose`No available PersistentVolume matches ${titleOf(claim)}. The closest match, ${name},`
   const isClass = first.claimField === classField(claim)
   const defaulted =
     isClass && hasDefaultedClass(claim, snapshot)
       ? ' A claim that sets no `storageClassName` gets the default class.'
       : ''
-  const cause = `${opening} ${found.map(({ text }) => text).join('. The volume also ')}.${defaulted}`
+  const cause = prose`${opening} ${found.map(({ text }) => text).join('. The volume also ')}.${defaulted}`
   const otherEnd = fieldOf(volume, first.volumeField)
   if (!first.claimField) return { cause, suspects: [otherEnd], next: compareVolumes }
   const fix = isClass
-    ? `Set ${code('storageClassName')} to ${code(storageClassOf(volume) || '""')}`
-    : `Make the claim match volume ${name}`
+    ? prose`Set ${code('storageClassName')} to ${code(storageClassOf(volume) || '""')}`
+    : prose`Make the claim match volume ${name}`
   const advice = recreate(claim, cause, first.claimField, fix, snapshot)
   return { ...advice, suspects: [...(advice.suspects ?? []), otherEnd] }
 }
@@ -171,10 +172,10 @@ export function unprovisionable(claim: Claim, snapshot: Snapshot): Advice | unde
   if (volumes.some((volume) => obstaclesOf(volume, claim).length === 0)) return undefined
   const taken = volumes.find(({ status }) => status?.phase === 'Bound')
   const holder = taken
-    ? ` ${titleOf(taken)} is bound to claim ${code(taken.spec?.claimRef?.name)}, and a volume can be bound to only one claim.`
+    ? prose` ${titleOf(taken)} is bound to claim ${code(taken.spec?.claimRef?.name)}, and a volume can be bound to only one claim.`
     : ''
   return {
-    cause: `No available PersistentVolume matches ${titleOf(claim)}, and the claim has no provisioner to create one.${holder}`,
+    cause: prose`No available PersistentVolume matches ${titleOf(claim)}, and the claim has no provisioner to create one.${holder}`,
     suspects: claimFields(claim, classField(claim), snapshot),
     next: listStep('pv', '', 'Create a PersistentVolume for the claim, or use a StorageClass that has a provisioner'),
   }
@@ -196,8 +197,8 @@ function selectedVolume(claim: Claim, snapshot: Snapshot): Advice | undefined {
 }
 
 function notProvisioned(claim: Claim, storageClass: Stored<'StorageClass'>, snapshot: Snapshot): Advice {
-  const provisioner = `Provisioner ${code(storageClass.provisioner)}`
-  const failed = `${provisioner} failed to create a volume for ${titleOf(claim)}`
+  const provisioner = prose`Provisioner ${code(storageClass.provisioner)}`
+  const failed = prose`${provisioner} failed to create a volume for ${titleOf(claim)}`
   const { reason } = failureOf({ object: claim, snapshot }, 'provisioning') ?? {}
   const next = kubectl('describe', claim, "Read the claim's provisioning events")
   const warning = lastWarning(claim, snapshot)
@@ -205,31 +206,31 @@ function notProvisioned(claim: Claim, storageClass: Stored<'StorageClass'>, snap
   if (lacksNodeIn(warning) && storageClass.volumeBindingMode !== 'WaitForFirstConsumer') {
     const suspect = fieldOf(storageClass, 'volumeBindingMode')
     return {
-      cause: `${titleOf(claim)} gets no volume, because ${titleOf(storageClass)} does not wait until a pod is scheduled. ${provisioner} needs to know the pod's node before it can create the volume.`,
+      cause: prose`${titleOf(claim)} gets no volume, because ${titleOf(storageClass)} does not wait until a pod is scheduled. ${provisioner} needs to know the pod's node before it can create the volume.`,
       suspects: [suspect],
       next: fixStep(suspect, 'Set `volumeBindingMode` to `WaitForFirstConsumer`', claim, snapshot),
     }
   }
   if (reason === 'selector')
     return {
-      cause: `No available PersistentVolume matches the selector of ${titleOf(claim)}. ${provisioner} does not create volumes for claims that have a selector.`,
+      cause: prose`No available PersistentVolume matches the selector of ${titleOf(claim)}. ${provisioner} does not create volumes for claims that have a selector.`,
       suspects: claimFields(claim, 'spec.selector', snapshot),
       next: listStep('pv', '', 'Compare the selector with the labels of the volumes', { '--show-labels': true }),
     }
-  if (reason === 'other') return { cause: `${failed}.${error}`, next }
+  if (reason === 'other') return { cause: prose`${failed}.${error}`, next }
   if (reason === 'capacity') {
-    const cause = `${failed}, because it does not have enough capacity.`
+    const cause = prose`${failed}, because it does not have enough capacity.`
     return recreate(claim, cause, 'spec.resources.requests.storage', 'Request less storage', snapshot)
   }
   if (reason) {
     const [feature, field] = unsupported[reason]
-    const cause = `${failed}, because it does not support ${feature}.`
+    const cause = prose`${failed}, because it does not support ${feature}.`
     return recreate(claim, cause, field, 'Request a mode that the provisioner supports', snapshot)
   }
   const others = snapshot.list('StorageClass').map((each) => each.provisioner)
   const near = suggestionText(storageClass.provisioner, others)
   return {
-    cause: `${provisioner} has not created a volume for ${titleOf(claim)}.${near}`,
+    cause: prose`${provisioner} has not created a volume for ${titleOf(claim)}.${near}`,
     suspects: [fieldOf(storageClass, 'provisioner')],
     next,
   }
@@ -253,9 +254,9 @@ export function withDefaultClass<A extends Advice | undefined>(
   if (!own || !other || !isNewest || namesClass(claim)) return advice
   const key =
     own.metadata.annotations?.[defaultClassAnnotation] === 'true' ? defaultClassAnnotation : betaDefaultClassAnnotation
-  const why = `StorageClasses ${code(own.metadata.name)} and ${code(other.metadata.name)} are both marked as the default, so a claim without a class gets the newer one, ${code(own.metadata.name)}.`
+  const why = prose`StorageClasses ${code(own.metadata.name)} and ${code(other.metadata.name)} are both marked as the default, so a claim without a class gets the newer one, ${code(own.metadata.name)}.`
   return {
-    cause: advice ? `${why} ${advice.cause}` : why,
+    cause: advice ? prose`${why} ${advice.cause}` : why,
     suspects: [fieldOf(own, ['metadata', 'annotations', key]), ...(advice?.suspects ?? [])],
     next: kubectl('edit', own, 'Mark only one StorageClass as the default. Then delete the claim and create it again'),
   }
@@ -274,7 +275,7 @@ function notExpanded(claim: Claim, snapshot: Snapshot): Finding | undefined {
     code: 'resize',
     reason: event.reason ?? '',
     warning: true,
-    cause: `${titleOf(claim)} requests ${amountText('storage', wanted)}, but its volume still has ${quantityText('storage', actual)}${reportText(event)}`,
+    cause: prose`${titleOf(claim)} requests ${amountText('storage', wanted)}, but its volume still has ${quantityText('storage', actual)}${reportText(event)}`,
     suspects: [fieldOf(claim, 'spec.resources.requests.storage')],
     evidence: eventEvidence(event),
     next: kubectl('describe', claim, "Check that the driver of the claim's StorageClass can expand volumes"),
@@ -297,7 +298,7 @@ export function bypassedScheduler(
   return {
     code: 'claim-pending',
     reason: 'Claim pending',
-    cause: `${titleOf(claim)} gets no volume, because the pod's ${code('nodeName')} bypasses the scheduler. The claim's StorageClass has ${code('volumeBindingMode: WaitForFirstConsumer')}, so the claim waits until the scheduler places a pod.`,
+    cause: prose`${titleOf(claim)} gets no volume, because the pod's ${code('nodeName')} bypasses the scheduler. The claim's StorageClass has ${code('volumeBindingMode: WaitForFirstConsumer')}, so the claim waits until the scheduler places a pod.`,
     suspects: [suspect],
     evidence: eventEvidence(snapshot.events(claim, /^WaitFor/)[0]),
     next: fixStep(suspect, 'Replace `nodeName` with a `nodeSelector`', pod, snapshot),
@@ -339,7 +340,7 @@ export function diagnoseClaim(claim: Claim, context: Context): RuleResult {
   })
   if (volumeName && snapshot.lacks('PersistentVolume', volumeName)) {
     const near = suggestionText(volumeName, namesOf(snapshot, 'PersistentVolume'))
-    const cause = `${titleOf(claim)} refers to PersistentVolume ${code(volumeName)}, which does not exist.${near}`
+    const cause = prose`${titleOf(claim)} refers to PersistentVolume ${code(volumeName)}, which does not exist.${near}`
     return finding({ cause, suspects: claimFields(claim, 'spec.volumeName', snapshot), next: compareVolumes })
   }
   if (className && volumes.length === 0 && snapshot.lacks('StorageClass', className)) {
@@ -353,9 +354,9 @@ export function diagnoseClaim(claim: Claim, context: Context): RuleResult {
     const ofK3s =
       className === 'local-path' &&
       local &&
-      ` That is the default class of k3d and k3s. In this cluster, the class with the same provisioner is ${code(local.metadata.name)}.`
+      prose` That is the default class of k3d and k3s. In this cluster, the class with the same provisioner is ${code(local.metadata.name)}.`
     return finding({
-      cause: `${titleOf(claim)} requests StorageClass ${code(className)}, which does not exist.${ofK3s || choices}`,
+      cause: prose`${titleOf(claim)} requests StorageClass ${code(className)}, which does not exist.${ofK3s || choices}`,
       suspects: claimFields(claim, classField(claim), snapshot),
       next: listStep('storageclasses', '', 'Create the StorageClass, or recreate the claim with an existing class'),
     })
@@ -372,7 +373,7 @@ export function diagnoseClaim(claim: Claim, context: Context): RuleResult {
   if (stopped) return stopped
   if (!snapshot.knows('StorageClass') || !snapshot.knows('PersistentVolume'))
     return finding({
-      cause: `${titleOf(claim)} is not bound. Orrery cannot read the PersistentVolumes or the StorageClasses, so only the claim's events can show why.`,
+      cause: prose`${titleOf(claim)} is not bound. Orrery cannot read the PersistentVolumes or the StorageClasses, so only the claim's events can show why.`,
       next: kubectl('describe', claim, "Read the claim's events"),
     })
   if (!volumeName && storageClass && storageClass.provisioner !== noProvisioner)
@@ -381,8 +382,8 @@ export function diagnoseClaim(claim: Claim, context: Context): RuleResult {
     nearestVolume(claim, snapshot) ??
       (volumeName ? undefined : unprovisionable(claim, snapshot)) ?? {
         cause: volumeName
-          ? `PersistentVolume ${code(volumeName)} is already bound, or does not match ${titleOf(claim)}.`
-          : `No available PersistentVolume matches ${titleOf(claim)}, and the claim has no provisioner to create one.`,
+          ? prose`PersistentVolume ${code(volumeName)} is already bound, or does not match ${titleOf(claim)}.`
+          : prose`No available PersistentVolume matches ${titleOf(claim)}, and the claim has no provisioner to create one.`,
         suspects: claimFields(claim, volumeName ? 'spec.volumeName' : classField(claim), snapshot),
         next: compareVolumes,
       },

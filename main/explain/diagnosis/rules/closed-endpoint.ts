@@ -3,6 +3,7 @@ import { closedEndpointsMax, type ClosedEndpoint, type FailingCall } from '../..
 import type { ServicePort } from '../../../api/generated/types.ts'
 import { isHeadless } from '../../../api/kinds/discovery/service-endpoints.ts'
 import { targetPortOf } from '../../../api/machinery/pod.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { groupBy } from '../../objects/group-by.ts'
 import { referenceTo } from '../../objects/object.ts'
 import { imageOf, sharedLabel } from '../calls/backends.ts'
@@ -124,16 +125,16 @@ function explain(closed: ClosedEndpoint, service: Service, { snapshot, diagnose 
   const where = listenerText(gap, nameOf(pod, snapshot), port, code)
   const common = {
     warning: true,
-    checked: [`pod ${code(openIn)} listens on port ${code(port)}`],
+    checked: [prose`pod ${code(openIn)} listens on port ${code(port)}`],
     evidence: socketEvidence({ pod, sockets: listening }),
   }
   if (imageOf(open) !== imageOf(pod))
-    return { ...sharedLabel(service, pod, open, `Some connections go to ${where}.`, snapshot), ...common }
+    return { ...sharedLabel(service, pod, open, prose`Some connections go to ${where}.`, snapshot), ...common }
   return {
     ...common,
     code: gapCodes[gap.type],
     reason: 'Connection refused',
-    cause: `${titleOf(service)} sends connections to ${where}.`,
+    cause: prose`${titleOf(service)} sends connections to ${where}.`,
     suspects: [{ target: referenceTo(workload) }],
     path: partsOf(pod, snapshot),
     next: logStep(pod, "Read the pod's log to see why it does not listen there"),

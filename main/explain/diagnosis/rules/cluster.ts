@@ -1,4 +1,5 @@
 import { buildCommand } from '../../../text/build-command.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { stoppedWithout } from '../../objects/outage.ts'
 import {
   causedBy,
@@ -29,7 +30,7 @@ export function diagnoseNode(node: Stored<'Node'>, { snapshot }: Context): RuleR
     const finding = (what: string, purpose: string, program: string): RuleResult => ({
       code: 'node-not-ready',
       reason: 'NotReady',
-      cause: `The kubelet on ${code(name)} ${what}.`,
+      cause: prose`The kubelet on ${code(name)} ${what}.`,
       evidence: [...conditionEvidence(notReady), ...evidence('Since', notReady.lastTransitionTime)],
       next: { purpose, command: buildCommand(program, [], {}, { node: name }) },
     })
@@ -56,7 +57,7 @@ export function diagnoseNode(node: Stored<'Node'>, { snapshot }: Context): RuleR
     pressure && {
       code: 'node-pressure',
       reason: pressure[0],
-      cause: `Node ${code(name)} ran low on ${pressure[1]}, so its kubelet may evict or reject pods.`,
+      cause: prose`Node ${code(name)} ran low on ${pressure[1]}, so its kubelet may evict or reject pods.`,
       evidence: conditionEvidence(condition(node, pressure[0], 'True')),
       next: kubectl('describe', node, "Check the node's pods and eviction events"),
     }
@@ -88,16 +89,16 @@ export function diagnoseLease(lease: Stored<'Lease'>, context: Context): RuleRes
   const node = snapshot
     .list('Node')
     .find(({ metadata }) => metadata.labels?.['node-role.kubernetes.io/control-plane'] !== undefined)
-  const cause = `No ${code(name)} is active, so ${stoppedWithout(name)}.`
+  const cause = prose`No ${code(name)} is active, so ${stoppedWithout(name)}.`
   let next = listStep('pods', namespace, 'Check the control plane pods')
   if (pods[0])
     next = {
-      purpose: `Read the log of ${code(name)}`,
+      purpose: prose`Read the log of ${code(name)}`,
       command: buildCommand('kubectl logs', [pods[0].metadata.name], { '-n': namespace }),
     }
   else if (node)
     next = {
-      purpose: `Check the static pod manifest of ${code(name)}`,
+      purpose: prose`Check the static pod manifest of ${code(name)}`,
       command: buildCommand('ls /etc/kubernetes/manifests', [], {}, { node: node.metadata.name }),
     }
   return (

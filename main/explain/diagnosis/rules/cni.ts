@@ -1,5 +1,6 @@
 /** Follows a missing or unreachable pod network to the node's CNI file, or to the add-on that provides it. */
 import type { FailingCall } from '../../../../preload/contract/evidence.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { callingPod, podNamed } from '../calls/call.ts'
 import type { Context, Diagnosis } from '../diagnosis.ts'
 import type { ApiObject } from '../../objects/object.ts'
@@ -32,7 +33,7 @@ export function podNetworkCause(victim: ApiObject, node: string, context: Contex
     instance: undefined,
     history: undefined,
     explains: runtime,
-    cause: `${own.cause} The network add-on installs this file.`,
+    cause: prose`${own.cause} The network add-on installs this file.`,
     suspects: [value === undefined ? { ...source, value: undefined } : source, ...(own.suspects ?? [])],
     next: editStep(source, agent, snapshot, 'Correct the CNI configuration'),
   }
@@ -51,6 +52,6 @@ export function withRouteCause(call: FailingCall, own: Diagnosis | undefined, co
     return (node && podNetworkCause(source, node, context)) || []
   })
   if (!cause) return own
-  const effect = own?.effect ?? `${nameOf(source, context.snapshot)} has no network route to its destination.`
+  const effect = own?.effect ?? prose`${nameOf(source, context.snapshot)} has no network route to its destination.`
   return { ...cause, effect, evidence: [...cause.evidence, ...(own?.evidence ?? [])] }
 }

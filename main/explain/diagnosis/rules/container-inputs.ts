@@ -3,6 +3,7 @@ import type { Suspect } from '../../../../preload/contract/finding.ts'
 import type { KeyToPath, Volume } from '../../../api/generated/types.ts'
 import { decodeBase64Text } from '../../../api/machinery/codec/base64.ts'
 import { nearestName } from '../../../api/machinery/nearest-name.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { pathText, type FieldPath } from '../../objects/field-path.ts'
 import { code } from '../diagnosis.ts'
 import type { Stored } from '../snapshot.ts'
@@ -12,7 +13,7 @@ import { containerField, type PodContainer } from './container-subject.ts'
 export interface ContainerInput {
   readonly text: string
   /** Such as "`args[1]`" or "key `app.conf` of ConfigMap `web`". */
-  readonly place: string
+  readonly place: Prose
   readonly isSecret: boolean
   /** Undefined if the text is in the pod's spec. */
   readonly source?: Source
@@ -49,7 +50,7 @@ function textOf(source: Source, key: string): string {
 function keyInput(source: Source, key: string): ContainerInput {
   return {
     text: textOf(source, key),
-    place: `key ${code(key)} of ${source.kind} ${code(source.metadata.name)}`,
+    place: prose`key ${code(key)} of ${source.kind} ${code(source.metadata.name)}`,
     isSecret: source.kind === 'Secret',
     source,
     suspect: (shown) => fieldOf(source, ['data', key], shown),
@@ -125,7 +126,7 @@ export function variablesOf(subject: PodContainer): Variable[] {
     const { configMapKeyRef, secretKeyRef } = valueFrom ?? {}
     const reference = configMapKeyRef ?? secretKeyRef
     const source = reference && sourceOf(subject, configMapKeyRef ? 'ConfigMap' : 'Secret', reference.name)
-    const literal = { ...fieldInput(subject, ['env', index, 'value'], value), place: `variable ${code(name)}` }
+    const literal = { ...fieldInput(subject, ['env', index, 'value'], value), place: prose`variable ${code(name)}` }
     return {
       name,
       declaration: () => containerField(subject, ['env', index, 'name']),
@@ -165,8 +166,8 @@ export function occurrences<I extends ContainerInput>(word: string, inputs: read
     .filter(({ line }) => pattern.test(line) && !line.startsWith('#'))
 }
 
-export function placeOf({ input, number }: Occurrence): string {
-  return input.text.trim().includes('\n') ? `line ${number} of ${input.place}` : input.place
+export function placeOf({ input, number }: Occurrence): Prose {
+  return input.text.trim().includes('\n') ? prose`line ${number} of ${input.place}` : input.place
 }
 
 export const pathsIn = (text: string): string[] => text.match(/(?<![\w/.:-])(?:\/[\w.-]*[\w-])+/g) ?? []

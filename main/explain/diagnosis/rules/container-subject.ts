@@ -1,5 +1,6 @@
 import type { Suspect } from '../../../../preload/contract/finding.ts'
 import type { Container, ContainerStatus } from '../../../api/generated/types.ts'
+import type { Prose } from '../../../text/marked-text.ts'
 import type { FieldPath } from '../../objects/field-path.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
 import { podField } from '../suspects.ts'
@@ -18,16 +19,16 @@ export interface ContainerSubject extends PodContainer {
   readonly container: string
   readonly status: ContainerStatus
   /** "Container `web`" or "Init container `setup`". */
-  readonly title: string
+  readonly title: Prose
 }
 
 /** What to edit, if that is known, and why. */
 export interface Explanation {
   /** Whole sentences. */
-  readonly why: string
+  readonly why: Prose
   readonly suspects: readonly [Suspect, ...Suspect[]]
   /** The purpose of the next step. */
-  readonly fix: string
+  readonly fix: Prose
 }
 
 /** Finds an init, regular or ephemeral container of the pod. */

@@ -1,6 +1,7 @@
 import type { StartFailure } from '../../../../preload/contract/object-failure.ts'
 import type { ContainerStateTerminated } from '../../../api/generated/types.ts'
 import { buildCommand } from '../../../text/build-command.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { code, evidence, kubectl, type Finding, type LogSource } from '../diagnosis.ts'
 import {
   exitCodeText,
@@ -48,7 +49,7 @@ export function diagnoseContainers(pod: Stored<'Pod'>, snapshot: Snapshot): Find
       const index = pod.spec?.[list]?.findIndex(({ name }) => name === status.name) ?? -1
       const spec = pod.spec?.[list]?.[index]
       if (!spec) continue
-      const title = `${label} ${code(spec.name)}`
+      const title = prose`${label} ${code(spec.name)}`
       const subject = { object: pod, container: spec.name, spec, status, snapshot, title, path: ['spec', list, index] }
       const finding = imageFailure(subject) ?? creationFailure(subject) ?? crash(subject) ?? unreadyContainer(subject)
       // One container may fail only because another cannot start.
@@ -59,7 +60,7 @@ export function diagnoseContainers(pod: Stored<'Pod'>, snapshot: Snapshot): Find
   return symptom
 }
 
-function explainCommand(subject: ContainerSubject, command: string, why: string): Explanation {
+function explainCommand(subject: ContainerSubject, command: string, why: Prose): Explanation {
   const list = (['command', 'args'] as const).find((each) => subject.spec[each]?.[0] === command)
   const suspect = containerField(subject, list ? [list, 0] : ['image'])
   // Without a lab's record, the mode is not known.
@@ -67,7 +68,7 @@ function explainCommand(subject: ContainerSubject, command: string, why: string)
   const mounted = file && mountedAt(subject, subject.spec.volumeMounts?.[file.mount]?.mountPath)
   if (file && mounted)
     return {
-      why: `${why}. The file comes from ${file.place}. To run, it needs a ${code('#!')} line and an executable mode, such as ${code('0755')}`,
+      why: prose`${why}. The file comes from ${file.place}. To run, it needs a ${code('#!')} line and an executable mode, such as ${code('0755')}`,
       suspects: [withoutValue(mounted.volumeField()), suspect],
       fix: "Set the volume's `defaultMode`, or run the file with a shell",
     }
@@ -90,7 +91,7 @@ function explainWorkingDirectory(subject: ContainerSubject): Explanation | undef
   const mounted = mountedAt(subject, mountPath)
   if (!mounted || !(mounted.isProjected || mounted.mount.readOnly)) return undefined
   return {
-    why: `${mounted.title} is mounted read-only over ${code(mountPath)} and does not contain the working directory ${code(directory)}`,
+    why: prose`${mounted.title} is mounted read-only over ${code(mountPath)} and does not contain the working directory ${code(directory)}`,
     suspects: [mounted.mountField(), containerField(subject, [subject.spec.workingDir ? 'workingDir' : 'image'])],
     fix: 'Mount the volume at another path, or set a different `workingDir`',
   }
@@ -99,7 +100,7 @@ function explainWorkingDirectory(subject: ContainerSubject): Explanation | undef
 /** Explains why the container does not start. Here, `why` is a clause that follows "because". */
 function explainStartFailure(subject: ContainerSubject, failure: StartFailure | undefined): Explanation | undefined {
   const user = (why: string): Explanation => ({
-    why: `${code('runAsNonRoot')} forbids running as root, but ${why}`,
+    why: prose`${code('runAsNonRoot')} forbids running as root, but ${why}`,
     suspects: [securityField(subject, 'runAsUser'), securityField(subject, 'runAsNonRoot')],
     fix: 'Set `runAsUser` to a user ID other than 0',
   })
@@ -118,15 +119,16 @@ function explainStartFailure(subject: ContainerSubject, failure: StartFailure | 
       }
     case 'no-executable': {
       const path = failure.command.includes('/') ? undefined : narrowPath(subject)
-      if (!path) return explainCommand(subject, failure.command, `its image has no executable ${code(failure.command)}`)
+      if (!path)
+        return explainCommand(subject, failure.command, prose`its image has no executable ${code(failure.command)}`)
       return {
-        why: `no directory in its ${code('PATH')} contains ${code(failure.command)}. The container's ${code('PATH')} variable replaces the one from the image`,
+        why: prose`no directory in its ${code('PATH')} contains ${code(failure.command)}. The container's ${code('PATH')} variable replaces the one from the image`,
         suspects: [path.suspect()],
         fix: "Add the image's directories to `PATH`",
       }
     }
     case 'not-executable':
-      return explainCommand(subject, failure.command, `${code(failure.command)} cannot be executed`)
+      return explainCommand(subject, failure.command, prose`${code(failure.command)} cannot be executed`)
     default: {
       const covered = explainWorkingDirectory(subject)
       if (covered) return covered
@@ -134,7 +136,7 @@ function explainStartFailure(subject: ContainerSubject, failure: StartFailure | 
       const limit = tiny && podField(subject.object, tiny, subject.snapshot)
       return (
         limit && {
-          why: `the memory limit of ${quantityText('memory', limit.value)} is too low to start any process`,
+          why: prose`the memory limit of ${quantityText('memory', limit.value)} is too low to start any process`,
           suspects: [limit],
           fix: 'Raise the memory limit',
         }
@@ -144,11 +146,11 @@ function explainStartFailure(subject: ContainerSubject, failure: StartFailure | 
 }
 
 /** Reports a container that does not start. `opening` is a clause that says what fails. */
-function startFinding(subject: ContainerSubject, reason: string, opening: string): Finding {
+function startFinding(subject: ContainerSubject, reason: string, opening: Prose): Finding {
   const { object: pod, snapshot } = subject
   const failure = failureOf(subject, 'start')
   const facts = failureEvidence(subject, 'start')
-  const refused = failure?.refusal && causedByRefusal(`${opening}.`, failure.refusal, subject)
+  const refused = failure?.refusal && causedByRefusal(prose`${opening}.`, failure.refusal, subject)
   // A command that is simply not in the image is explained below.
   if (
     refused &&
@@ -160,7 +162,7 @@ function startFinding(subject: ContainerSubject, reason: string, opening: string
   const isMissing = failure?.reason === 'missing-key' || failure?.reason === 'missing-object'
   const advice = explanation
     ? {
-        cause: `${opening}, because ${explanation.why}.`,
+        cause: prose`${opening}, because ${explanation.why}.`,
         suspects: explanation.suspects,
         next: fixStep(explanation.suspects[0], explanation.fix, pod, snapshot),
       }
@@ -171,8 +173,8 @@ function startFinding(subject: ContainerSubject, reason: string, opening: string
     evidence: facts,
     ...(advice || {
       cause: facts[0]
-        ? `${opening}: ${code(facts[0].text.replace(/\.$/, ''))}.`
-        : `${opening}, because its configuration is invalid.`,
+        ? prose`${opening}: ${code(facts[0].text.replace(/\.$/, ''))}.`
+        : prose`${opening}, because its configuration is invalid.`,
       next: kubectl('get', pod, "Check the container's spec", { '-o': 'yaml' }),
     }),
   }
@@ -180,7 +182,7 @@ function startFinding(subject: ContainerSubject, reason: string, opening: string
 
 function creationFailure(subject: ContainerSubject): Finding | undefined {
   if (failingStage(subject.status) !== 'creation') return undefined
-  return startFinding(subject, subject.status.state?.waiting?.reason ?? '', `${subject.title} cannot be created`)
+  return startFinding(subject, subject.status.state?.waiting?.reason ?? '', prose`${subject.title} cannot be created`)
 }
 
 /**
@@ -223,7 +225,7 @@ function crash(subject: ContainerSubject): Finding | undefined {
 
   const ending = `${exit.reason ?? 'Terminated'}, exit code ${exit.exitCode}, restart count ${status.restartCount}`
   if (end === 'not-started') {
-    const finding = startFinding(subject, 'StartError', `${title} cannot start`)
+    const finding = startFinding(subject, 'StartError', prose`${title} cannot start`)
     return { ...finding, evidence: [...evidence('Last termination', ending), ...finding.evidence] }
   }
   const { name, namespace = '' } = pod.metadata
@@ -246,14 +248,14 @@ function outOfMemory(subject: ContainerSubject): Finding {
     .map(({ mountPath }) => mountedAt(subject, mountPath))
     .find((each) => each?.volume.emptyDir?.medium === 'Memory' && !each.mount.readOnly)
   const killing = limit
-    ? `${title} was killed for exceeding its memory limit of ${quantityText('memory', limit)}.`
-    : `${title} has no memory limit and was killed when its node ran out of memory.`
+    ? prose`${title} was killed for exceeding its memory limit of ${quantityText('memory', limit)}.`
+    : prose`${title} has no memory limit and was killed when its node ran out of memory.`
   const fix = limit ? 'Raise the memory limit' : 'Request as much memory as the container needs'
   return {
     code: 'out-of-memory',
     reason: 'OOMKilled',
     cause: inMemory
-      ? `${killing} The files that it writes to ${inMemory.title} count toward its memory use, because that volume has ${code('medium: Memory')}.`
+      ? prose`${killing} The files that it writes to ${inMemory.title} count toward its memory use, because that volume has ${code('medium: Memory')}.`
       : killing,
     suspects: present(suspect, inMemory?.volumeField('emptyDir', 'medium')),
     evidence: [],
@@ -264,10 +266,10 @@ function outOfMemory(subject: ContainerSubject): Finding {
 function killed(subject: ContainerSubject, end: RunEnd): Finding | undefined {
   const { object: pod, title, snapshot } = subject
   if (end === 'liveness' || end === 'startup')
-    return probeFinding(subject, end, `${title} fails its ${end} probe, so the kubelet kills it.`)
+    return probeFinding(subject, end, prose`${title} fails its ${end} probe, so the kubelet kills it.`)
   if (end !== 'post-start') return undefined
   const suspect = containerField(subject, ['lifecycle', 'postStart'])
-  const cause = `${title} is killed because its ${code('postStart')} hook fails.`
+  const cause = prose`${title} is killed because its ${code('postStart')} hook fails.`
   const refusal = failureOf(subject, 'kill')?.refusal
   const refused = refusal && causedByRefusal(cause, refusal, subject)
   return {
@@ -289,7 +291,7 @@ function execTooLong(subject: ContainerSubject, reason: string): Finding {
   return {
     code: 'cannot-start',
     reason,
-    cause: `${title} cannot start, because its arguments and environment variables are too large (${code('argument list too long')}). ${why}`,
+    cause: prose`${title} cannot start, because its arguments and environment variables are too large (${code('argument list too long')}). ${why}`,
     suspects: explanation?.suspects,
     evidence: [],
     next: explanation
@@ -311,7 +313,7 @@ function exited(
     return {
       ...common,
       reason: looping ? 'CrashLoopBackOff' : 'Completed',
-      cause: `${title} finishes with exit code 0, but the pod's restart policy starts it again each time.`,
+      cause: prose`${title} finishes with exit code 0, but the pod's restart policy starts it again each time.`,
       next: kubectl('describe', pod, "Check the container's command. It must keep running, unless you run it in a Job"),
     }
   const output = failureOf(subject, 'exit')
@@ -319,7 +321,7 @@ function exited(
     return execTooLong(subject, looping ? 'CrashLoopBackOff' : 'Error')
   const { lines = [], refusals } = (output?.code === exitCode && output) || {}
   const isOwn = looping && end === 'exited'
-  const ending = `${title} ${isOwn ? `keeps exiting with ${exitCodeText(exitCode, lines)}` : runEndText(end, exitCode, pod, spec)}.`
+  const ending = prose`${title} ${isOwn ? `keeps exiting with ${exitCodeText(exitCode, lines)}` : runEndText(end, exitCode, pod, spec)}.`
   const reason = looping ? 'CrashLoopBackOff' : 'Error'
   const refusal = refusals?.find(({ endedRun }) => endedRun)
   if (refusal) return { ...common, reason, ...causedByRefusal(ending, refusal, subject) }
@@ -329,7 +331,7 @@ function exited(
     ...common,
     reason,
     evidence: refusalEvidence(refusals),
-    cause: explanation ? `${ending} ${explanation.why}` : ending,
+    cause: explanation ? prose`${ending} ${explanation.why}` : ending,
     suspects: explanation?.suspects,
     ...(explanation && { checked: ["only the container's log points to this field"] }),
     next: explanation

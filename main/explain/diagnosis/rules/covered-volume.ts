@@ -1,4 +1,5 @@
 import type { CoveredVolume } from '../../../../preload/contract/images.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { code, evidence, type Diagnosis } from '../diagnosis.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { podField } from '../suspects.ts'
@@ -17,7 +18,7 @@ export function diagnoseCoveredVolume(covered: CoveredVolume, snapshot: Snapshot
   const storage = source.persistentVolumeClaim ? 'The claim' : 'The volume'
   const suspect = podField(pod, ['spec', 'containers', index, 'volumeMounts', mountIndex, 'mountPath'], snapshot)
   const subPath = subPathOf(covered, volumeMounts[mountIndex]?.subPath)
-  const mount = `${code('mountPath')} to ${code(volume)} and ${code('subPath')} to ${code(subPath)}`
+  const mount = prose`${code('mountPath')} to ${code(volume)} and ${code('subPath')} to ${code(subPath)}`
   return {
     origin: pod,
     code: 'covered-volume',
@@ -25,15 +26,15 @@ export function diagnoseCoveredVolume(covered: CoveredVolume, snapshot: Snapshot
     warning: true,
     cause:
       (hidesFiles
-        ? `${storage} has files in its directory ${code(subPath)}, but the container cannot see them. `
-        : `The files in ${code(volume)} are stored with the container, and are lost when it restarts or its pod is replaced. `) +
-      `Image ${code(image)} declares ${hidesFiles ? code(volume) : 'that directory'} as a ${code('VOLUME')}, so the runtime mounts a new directory there. ` +
-      `${storage} is mounted at the parent directory ${code(mountPath)}, so it does not receive ${hidesFiles ? 'new' : 'the'} files.`,
+        ? prose`${storage} has files in its directory ${code(subPath)}, but the container cannot see them. `
+        : prose`The files in ${code(volume)} are stored with the container, and are lost when it restarts or its pod is replaced. `) +
+      prose`Image ${code(image)} declares ${hidesFiles ? code(volume) : 'that directory'} as a ${code('VOLUME')}, so the runtime mounts a new directory there. ` +
+      prose`${storage} is mounted at the parent directory ${code(mountPath)}, so it does not receive ${hidesFiles ? 'new' : 'the'} files.`,
     suspects: [suspect],
     evidence: evidence(`Image ${image}`, `VOLUME ${volume}`),
     next: fixStep(
       suspect,
-      `Copy the files that you need out of the container, because this change replaces it. Then set ${mount}`,
+      prose`Copy the files that you need out of the container, because this change replaces it. Then set ${mount}`,
       pod,
       snapshot,
     ),

@@ -2,6 +2,7 @@ import type { ObjectWrite } from '../../../../preload/contract/evidence.ts'
 import { parseCronSchedule, type CronSchedule } from '../../../api/kinds/batch/cron-schedule.ts'
 import { timeOr0 } from '../../../api/machinery/time.ts'
 import { runsBetween } from '../../../api/workloads/cron-job/missed-runs.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { fieldAt } from '../../objects/field-path.ts'
 import { referenceTo, sameReference } from '../../objects/object.ts'
 import { causedBy, code, evidence, kubectl, type Context, type Evidence, type RuleResult } from '../diagnosis.ts'
@@ -62,10 +63,10 @@ function suspended(cronJob: CronJob, snapshot: Snapshot): RuleResult {
     code: 'suspended',
     reason: 'Suspended',
     warning: true,
-    cause: `${titleOf(cronJob)} is suspended, so it has not started the run that is due. It starts no Job while ${code('spec.suspend')} is ${code('true')}.`,
+    cause: prose`${titleOf(cronJob)} is suspended, so it has not started the run that is due. It starts no Job while ${code('spec.suspend')} is ${code('true')}.`,
     suspects: [fieldOf(cronJob, 'spec.suspend')],
     evidence: scheduleEvidence(cronJob),
-    next: kubectl('edit', cronJob, `If the CronJob should run, set ${code('suspend')} to ${code('false')}`),
+    next: kubectl('edit', cronJob, prose`If the CronJob should run, set ${code('suspend')} to ${code('false')}`),
   }
 }
 
@@ -85,11 +86,11 @@ function withoutRuns(cronJob: CronJob, snapshot: Snapshot): RuleResult {
     return {
       ...common,
       reason: 'Runs blocked',
-      cause: `${titleOf(cronJob)} skips its runs, because ${titleOf(job)} is still active. With ${code('concurrencyPolicy: Forbid')}, no new Job starts until that Job ends.`,
+      cause: prose`${titleOf(cronJob)} skips its runs, because ${titleOf(job)} is still active. With ${code('concurrencyPolicy: Forbid')}, no new Job starts until that Job ends.`,
       next: kubectl(
         'describe',
         job,
-        `Check why the Job takes so long. To limit later Jobs, set ${code('activeDeadlineSeconds')} in the CronJob's ${code('jobTemplate')}`,
+        prose`Check why the Job takes so long. To limit later Jobs, set ${code('activeDeadlineSeconds')} in the CronJob's ${code('jobTemplate')}`,
       ),
     }
   }
@@ -97,12 +98,12 @@ function withoutRuns(cronJob: CronJob, snapshot: Snapshot): RuleResult {
   return {
     ...common,
     reason: 'Deadline too short',
-    cause: `${titleOf(cronJob)} skips its runs, because ${code('startingDeadlineSeconds')} is ${deadline}. The controller drops a run that it cannot start within that many seconds.`,
+    cause: prose`${titleOf(cronJob)} skips its runs, because ${code('startingDeadlineSeconds')} is ${deadline}. The controller drops a run that it cannot start within that many seconds.`,
     suspects: [fieldOf(cronJob, 'spec.startingDeadlineSeconds')],
     next: kubectl(
       'edit',
       cronJob,
-      `Raise ${code('startingDeadlineSeconds')} to at least ${reliableDeadlineSeconds}, or remove the field`,
+      prose`Raise ${code('startingDeadlineSeconds')} to at least ${reliableDeadlineSeconds}, or remove the field`,
     ),
   }
 }

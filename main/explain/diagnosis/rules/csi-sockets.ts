@@ -1,6 +1,7 @@
 /** A CSI driver, its sidecars and the kubelet meet at sockets. A wrong path makes them wait without failing. */
 import type { Suspect } from '../../../../preload/contract/finding.ts'
 import { isNear } from '../../../api/machinery/nearest-name.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { code } from '../diagnosis.ts'
 import { containersOf } from '../pod-settings.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
@@ -25,7 +26,7 @@ interface Socket {
 export function socketMismatch(
   pod: Stored<'Pod'>,
   snapshot: Snapshot,
-): { why: string; suspects: readonly Suspect[] } | undefined {
+): { why: Prose; suspects: readonly Suspect[] } | undefined {
   const volumes = pod.spec?.volumes ?? []
   const flags = containersOf(pod).flatMap(({ container, path }) =>
     (container.args ?? []).map((arg, index) => {
@@ -49,14 +50,14 @@ export function socketMismatch(
   const outside = sockets.length > 1 ? sockets.find(({ file }) => file === undefined) : undefined
   if (outside)
     return {
-      why: `container ${code(outside.container)} uses socket ${code(outside.path)}, which is not in any of its volumes`,
+      why: prose`container ${code(outside.container)} uses socket ${code(outside.path)}, which is not in any of its volumes`,
       suspects: outside.suspects,
     }
   const [first] = sockets
   const other = sockets.find(({ volume, file }) => volume !== first?.volume || file !== first.file)
   if (first && other)
     return {
-      why: `container ${code(first.container)} uses socket ${code(first.path)}, but container ${code(other.container)} uses a different socket, ${code(other.path)}`,
+      why: prose`container ${code(first.container)} uses socket ${code(first.path)}, but container ${code(other.container)} uses a different socket, ${code(other.path)}`,
       suspects: [other.suspects[0], first.suspects[0]],
     }
   const advertised = flags.find(({ name }) => name === 'kubelet-registration-path')
@@ -65,7 +66,7 @@ export function socketMismatch(
   const hostPath = (index: number): Suspect => podField(pod, ['spec', 'volumes', index, 'hostPath', 'path'], snapshot)
   if (advertised.value !== folder + first.file)
     return {
-      why: `it tells the kubelet to call ${code(advertised.value)}, but its socket on the node is ${code(folder + first.file)}`,
+      why: prose`it tells the kubelet to call ${code(advertised.value)}, but its socket on the node is ${code(folder + first.file)}`,
       suspects: [advertised.suspect, hostPath(first.volume)],
     }
   const mount = advertised.container.volumeMounts?.find(({ mountPath }) => mountPath === '/registration')
@@ -73,10 +74,13 @@ export function socketMismatch(
   const given = volumes[index]?.hostPath?.path ?? ''
   if (!mount && !flags.some(({ name }) => name === 'plugin-registration-path'))
     return {
-      why: `container ${code(advertised.container.name)} has no volume at ${code('/registration')}. The kubelet discovers the driver through that volume`,
+      why: prose`container ${code(advertised.container.name)} has no volume at ${code('/registration')}. The kubelet discovers the driver through that volume`,
       suspects: [withoutValue(podField(pod, [...advertised.path, 'volumeMounts'], snapshot))],
     }
   return isNear(given.replace(/\/$/, ''), registry)
-    ? { why: `it registers in ${code(given)}, but the kubelet watches ${code(registry)}`, suspects: [hostPath(index)] }
+    ? {
+        why: prose`it registers in ${code(given)}, but the kubelet watches ${code(registry)}`,
+        suspects: [hostPath(index)],
+      }
     : undefined
 }

@@ -2,6 +2,7 @@
 import type { CSINode, VolumeAttachment } from '../../../api/generated/types.ts'
 import { storageClassOf } from '../../../api/kinds/core/volume/access-modes.ts'
 import { selectedNodeAnnotation } from '../../../api/kinds/core/volume/volume-match.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { causedBy, code, evidence, listStep, type Context, type Diagnosis, type Finding } from '../diagnosis.ts'
 import { referenceTo, type ApiObject } from '../../objects/object.ts'
 import { partsOf } from '../pod-settings.ts'
@@ -87,7 +88,7 @@ function inSockets(pod: Stored<'Pod'>, driver: string, snapshot: Snapshot): Diag
       origin: pod,
       code: 'wrong-socket',
       reason: 'Wrong socket',
-      cause: `CSI driver ${code(driver)} does not work, because ${mismatch.why}.`,
+      cause: prose`CSI driver ${code(driver)} does not work, because ${mismatch.why}.`,
       suspects: mismatch.suspects,
       evidence: evidence('Pod', pod.metadata.name),
       next: editStep(mismatch.suspects[0], pod, snapshot, "Make the driver's socket paths match"),
@@ -107,7 +108,7 @@ function controllerCause(controller: ApiObject, driver: string, context: Context
     origin: controller,
     code: 'scaled-to-zero',
     reason: 'Scaled to zero',
-    cause: `${titleOf(controller)} is scaled to zero, so driver ${code(driver)} cannot create or attach volumes.`,
+    cause: prose`${titleOf(controller)} is scaled to zero, so driver ${code(driver)} cannot create or attach volumes.`,
     suspects: [replicas],
     evidence: evidence('spec.replicas', 0),
     next: editStep(replicas, controller, snapshot, `Scale the ${controller.kind} to at least one replica`),
@@ -138,7 +139,7 @@ function driverCause(
   const onNode = [
     ...agents.map((pod) => inSockets(pod, driver, snapshot)),
     ...meant.map((set) =>
-      node ? agentCause(set, node, `plugin of CSI driver ${code(driver)}`, context) : causedBy(context, [set], ''),
+      node ? agentCause(set, node, prose`plugin of CSI driver ${code(driver)}`, context) : causedBy(context, [set], ''),
     ),
   ].find(Boolean)
   // The kubelet mounts and unmounts without the controller.
@@ -161,16 +162,16 @@ function driverCause(
   // A provisioner that says why it refuses a claim works.
   if (!isGone && snapshot.events(object, /^ProvisioningFailed$/).length > 0) return undefined
   const fault = lacksPlugin
-    ? `CSI driver ${code(driver)} is not registered on node ${code(node)}`
-    : `Storage driver ${code(driver)} has not handled the volume`
+    ? prose`CSI driver ${code(driver)} is not registered on node ${code(node)}`
+    : prose`Storage driver ${code(driver)} has not handled the volume`
   return {
     ...own,
     // Pods and attachments meet a missing driver at different steps, and it is one fault.
     ...(lacksPlugin && { code: 'mount' }),
     origin: isGone || !pod ? object : pod,
     cause: isGone
-      ? `${fault}, because ${titleOf(involved)} was deleted.`
-      : `${fault}, although ${titleOf(involved)} is running. ${own.cause}`,
+      ? prose`${fault}, because ${titleOf(involved)} was deleted.`
+      : prose`${fault}, although ${titleOf(involved)} is running. ${own.cause}`,
     suspects: [{ target: referenceTo(workloadOf(involved, snapshot)) }],
     checked: isGone
       ? undefined

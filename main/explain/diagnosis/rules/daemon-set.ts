@@ -1,4 +1,5 @@
 import { isSystemNamespace } from '../../../api/machinery/system-namespace.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { podOf } from '../../objects/relations/pod-template.ts'
 import { code, evidence, type Finding } from '../diagnosis.ts'
 import { nodeChoice } from '../judges/pending.ts'
@@ -26,7 +27,7 @@ export function withoutNodes(set: Stored<'DaemonSet'>, snapshot: Snapshot): Find
       code: 'no-nodes',
       reason: 'No nodes',
       warning: true,
-      cause: `DaemonSet ${code(name)} has no pod on any node, because ${obstacle.why}.${obstacle.more ?? ''}`,
+      cause: prose`DaemonSet ${code(name)} has no pod on any node, because ${obstacle.why}.${obstacle.more ?? ''}`,
       suspects: obstacle.suspects,
       evidence: evidence('status.desiredNumberScheduled', 0),
       next: obstacle.next,

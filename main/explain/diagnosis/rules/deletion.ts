@@ -1,3 +1,4 @@
+import { prose } from '../../../text/marked-text.ts'
 import { conditionsOf } from '../../objects/health.ts'
 import type { ApiObject } from '../../objects/object.ts'
 import {
@@ -48,13 +49,13 @@ function stuckPod(
   if (hooked)
     return {
       ...common,
-      cause: `The kubelet cannot stop the pod until the ${code('postStart')} hook of container ${code(hooked)} ends.`,
+      cause: prose`The kubelet cannot stop the pod until the ${code('postStart')} hook of container ${code(hooked)} ends.`,
       next: kubectl('get', pod, "Find the hook's command, and end its process with `kubectl exec`", { '-o': 'yaml' }),
     }
   return {
     ...common,
     warning: !error,
-    cause: `The pod is still terminating, because the kubelet on ${code(pod.spec?.nodeName)} has not finished removing it.${lastErrorText(error)}`,
+    cause: prose`The pod is still terminating, because the kubelet on ${code(pod.spec?.nodeName)} has not finished removing it.${lastErrorText(error)}`,
     checked: ['the pod has no finalizer', "the pod's grace period is over"],
     next: kubectl('describe', pod, "Check the pod's containers and volumes"),
   }
@@ -85,7 +86,7 @@ export function diagnoseDeletion(object: ApiObject, context: Context): RuleResul
     if (user)
       return {
         ...common,
-        cause: `${titleOf(object)} cannot be deleted while pod ${code(user.metadata.name)} uses it.`,
+        cause: prose`${titleOf(object)} cannot be deleted while pod ${code(user.metadata.name)} uses it.`,
         next: kubectl('describe', object, 'See which pods use the claim, under `Used By`'),
       }
   }
@@ -98,7 +99,7 @@ export function diagnoseDeletion(object: ApiObject, context: Context): RuleResul
   if (finalizers.length > 0) {
     return {
       ...common,
-      cause: `${titleOf(object)} cannot be deleted until a controller removes its finalizer ${code(finalizers[0])}.`,
+      cause: prose`${titleOf(object)} cannot be deleted until a controller removes its finalizer ${code(finalizers[0])}.`,
       next: kubectl('edit', object, 'Remove the finalizer only if its cleanup is no longer needed'),
     }
   }
@@ -111,7 +112,7 @@ export function diagnoseDeletion(object: ApiObject, context: Context): RuleResul
   return {
     ...common,
     cause:
-      `${titleOf(object)} cannot be deleted until Kubernetes confirms that every object in it is gone.` +
+      prose`${titleOf(object)} cannot be deleted until Kubernetes confirms that every object in it is gone.` +
       lastErrorText(obstacles[0]?.message),
     evidence: [...facts, ...obstacles.flatMap(conditionEvidence)],
     next: kubectl('describe', object, 'See which resources and finalizers remain'),

@@ -3,6 +3,7 @@ import type { DeviceHolder, DeviceShortage } from '../../../../preload/contract/
 import type { ResourceClaim } from '../../../api/generated/types.ts'
 import { shortageText } from '../../../api/machinery/device-shortage.ts'
 import { controllerOf } from '../../../api/machinery/object.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { leavesOf } from '../../objects/field-path.ts'
 import type { ApiObject } from '../../objects/object.ts'
 import { code, evidence, listStep, type Finding } from '../diagnosis.ts'
@@ -56,7 +57,7 @@ export function missingClaim(pod: Pod, snapshot: Snapshot): Finding | undefined 
     return {
       code: 'missing-reference',
       reason: `${kind} not found`,
-      cause: `The pod cannot be scheduled, because ${kind} ${code(name)} does not exist.${alternativesText(name, namesIn(snapshot, kind, namespace), kind)}`,
+      cause: prose`The pod cannot be scheduled, because ${kind} ${code(name)} does not exist.${alternativesText(name, namesIn(snapshot, kind, namespace), kind)}`,
       suspects: [podField(pod, ['spec', 'resourceClaims', index, field], snapshot)],
       missing: { group: deviceGroup, kind, namespace, name },
       evidence: evidence(field, name),
@@ -82,7 +83,7 @@ export function deviceObstacle(
       ...releaseAdvice(pod, holders, snapshot),
     }
   }
-  const why = `${shortageText(shortage, namespace, code)} on the nodes that meet the pod's other needs`
+  const why = prose`${shortageText(shortage, namespace, code)} on the nodes that meet the pod's other needs`
   const next = listStep('resourceslices', '', 'Compare the claim with the devices that the drivers offer', {
     '-o': 'yaml',
   })
@@ -124,7 +125,7 @@ function missingClass(pod: Pod, snapshot: Snapshot): Obstacle | undefined {
     const { suspects, more } = claimField(pod, claim, field.path, snapshot)
     const alternatives = alternativesText(String(field.value), namesIn(snapshot, 'DeviceClass'), 'class')
     return {
-      why: `its claim refers to DeviceClass ${code(String(field.value))}, which does not exist`,
+      why: prose`its claim refers to DeviceClass ${code(String(field.value))}, which does not exist`,
       more: alternatives && alternatives + more,
       suspects,
       next: listStep('deviceclasses', '', 'Compare the name with the existing DeviceClasses, or install the driver'),

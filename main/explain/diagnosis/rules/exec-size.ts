@@ -1,6 +1,7 @@
 /** Which of a container's arguments and variables is too large for Linux to start its command. */
 import { execBytesMax, execStringBytes, execStringBytesMax, pointerBytes } from '../../../api/machinery/exec-limits.ts'
 import { bytesText } from '../../../text/number.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { withoutValue } from './advice.ts'
 import { commandInputs, variablesOf, type ContainerInput } from './container-inputs.ts'
 import { containerField, type Explanation, type PodContainer } from './container-subject.ts'
@@ -32,7 +33,7 @@ export function oversizedInput(subject: PodContainer): Explanation | undefined {
   const fix = 'Mount the large data as a volume instead'
   if (largest.bytes > execStringBytesMax)
     return {
-      why: `Linux allows at most ${bytesText(execStringBytesMax)} for one argument or variable, and ${input.place} is larger.`,
+      why: prose`Linux allows at most ${bytesText(execStringBytesMax)} for one argument or variable, and ${input.place} is larger.`,
       suspects: [withoutValue(input.suspect()), ...(input.source ? [list] : [])],
       fix,
     }

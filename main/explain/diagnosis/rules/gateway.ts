@@ -1,3 +1,4 @@
+import { prose } from '../../../text/marked-text.ts'
 import { conditionsOf } from '../../objects/health.ts'
 import { type ApiObject, gatewayGroup } from '../../objects/object.ts'
 import {
@@ -37,7 +38,7 @@ export function diagnoseGatewayClass(gatewayClass: ApiObject, context: Context):
     code: 'no-controller',
     reason: 'No controller',
     warning: true,
-    cause: `No controller named ${code(controllerName)} has accepted ${titleOf(gatewayClass)}.`,
+    cause: prose`No controller named ${code(controllerName)} has accepted ${titleOf(gatewayClass)}.`,
     evidence: evidence('spec.controllerName', controllerName),
     next: listStep('pods', '', 'Check that this controller is running', { '-A': true }),
   }
@@ -108,7 +109,7 @@ export function diagnoseGateway(gateway: ApiObject, context: Context): RuleResul
     const fault = failing.type === 'ResolvedRefs' ? 'has a reference that its controller cannot use' : 'is not valid'
     return {
       ...reportedBy(failing, 'Listener not valid'),
-      cause: `Listener ${code(status.name)} of ${titleOf(gateway)} ${fault}${reportText(failing)}`,
+      cause: prose`Listener ${code(status.name)} of ${titleOf(gateway)} ${fault}${reportText(failing)}`,
       evidence: conditionEvidence(failing),
       next,
       ...listenerField(gateway, status.name, failing, snapshot),
@@ -117,7 +118,7 @@ export function diagnoseGateway(gateway: ApiObject, context: Context): RuleResul
   if (refused) {
     return {
       ...reportedBy(refused, 'Not Accepted'),
-      cause: `${titleOf(gateway)} is not accepted by its controller${reportText(refused)}`,
+      cause: prose`${titleOf(gateway)} is not accepted by its controller${reportText(refused)}`,
       evidence: conditionEvidence(refused),
       next,
       ...(refused.reason === 'UnsupportedAddress' &&
@@ -132,8 +133,8 @@ export function diagnoseGateway(gateway: ApiObject, context: Context): RuleResul
     ...reportedBy(unprogrammed, 'Not Programmed'),
     warning: true,
     cause: hasNoAddress
-      ? `No load balancer has given ${titleOf(gateway)} an address.`
-      : `${titleOf(gateway)} has not been set up by its controller${reportText(unprogrammed)}`,
+      ? prose`No load balancer has given ${titleOf(gateway)} an address.`
+      : prose`${titleOf(gateway)} has not been set up by its controller${reportText(unprogrammed)}`,
     evidence: conditionEvidence(unprogrammed),
     next,
   }
@@ -160,8 +161,8 @@ function unclaimed(gateway: ApiObject, context: Context): RuleResult {
       reason: isMissing ? 'GatewayClass not found' : 'No controller',
       warning: !isMissing,
       cause: isMissing
-        ? `${titleOf(gateway)} refers to GatewayClass ${code(gatewayClassName)}, which does not exist.`
-        : `The controller of GatewayClass ${code(gatewayClassName)} has not accepted ${titleOf(gateway)}.`,
+        ? prose`${titleOf(gateway)} refers to GatewayClass ${code(gatewayClassName)}, which does not exist.`
+        : prose`The controller of GatewayClass ${code(gatewayClassName)} has not accepted ${titleOf(gateway)}.`,
       evidence: evidence('spec.gatewayClassName', gatewayClassName),
       next: listStep('gatewayclasses', '', 'List the GatewayClasses and their controllers'),
     }

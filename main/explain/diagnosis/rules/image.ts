@@ -1,6 +1,7 @@
 import type { Suspect } from '../../../../preload/contract/finding.ts'
 import type { ImagePullFailure } from '../../../../preload/contract/object-failure.ts'
 import { nearestName } from '../../../api/machinery/nearest-name.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { code, eventEvidence, kubectl, type Finding } from '../diagnosis.ts'
 import { failingStage } from '../judges/container.ts'
 import { podField } from '../suspects.ts'
@@ -26,7 +27,7 @@ const pullCauses: Readonly<Record<ImagePullFailure['reason'], string>> = {
 }
 /** The image's name may be right. */
 const registryFaults: readonly ImagePullFailure['reason'][] = ['rate-limit', 'corrupt', 'other']
-const placeholderOffer = `You can run a placeholder instead of this image. Choose that in the window's Problems view, or start the lab with ${code('--unknown-images placeholder')}.`
+const placeholderOffer = prose`You can run a placeholder instead of this image. Choose that in the window's Problems view, or start the lab with ${code('--unknown-images placeholder')}.`
 const registryAddons = { 5000: 'registry', 5001: 'private-registry' } as const
 
 /** Shortens an image name to what users write: `nginx:1.27` for `docker.io/library/nginx:1.27`. */
@@ -35,7 +36,7 @@ function shortName(image: string): string {
   return /[:@][^/]*$/.test(name) ? name : `${name}:latest`
 }
 
-function suggestImage(image: string, { similar = [] }: ImagePullFailure): string {
+function suggestImage(image: string, { similar = [] }: ImagePullFailure): Prose {
   return didYouMean(nearestName(shortName(image), similar.map(shortName), { digitsMayDiffer: true }))
 }
 
@@ -50,7 +51,7 @@ function missingPullSecret({ object: pod, snapshot }: ContainerSubject): Explana
   const name = names.find((each) => snapshot.lacks('Secret', each, namespace))
   if (name === undefined) return undefined
   return {
-    why: `The pod's image pull Secret ${code(name)} does not exist.${suggestionText(name, namesOf(snapshot, 'Secret', namespace))}`,
+    why: prose`The pod's image pull Secret ${code(name)} does not exist.${suggestionText(name, namesOf(snapshot, 'Secret', namespace))}`,
     suspects: [podField(pod, ['spec', 'imagePullSecrets', names.indexOf(name), 'name'], snapshot)],
     fix: 'Create the Secret, or correct its name',
   }
@@ -96,7 +97,7 @@ function untriedImage({ object: pod, spec, title }: ContainerSubject): Finding {
     reason: 'Not ready',
     warning: true,
     isUntried: true,
-    cause: `${title} is waiting for its new image, ${code(spec.image)}. The failure in the pod's status is still that of the previous image.`,
+    cause: prose`${title} is waiting for its new image, ${code(spec.image)}. The failure in the pod's status is still that of the previous image.`,
     evidence: [],
     next: kubectl('describe', pod, "Read the pod's events to follow the pull"),
   }
@@ -112,13 +113,13 @@ export function imageFailure(subject: ContainerSubject): Finding | undefined {
   const { name, image } = failingImage(subject)
   const finding = (
     why: string,
-    more: string,
+    more: Prose,
     suspects: readonly Suspect[],
-    fix = 'Correct the image name',
+    fix: Prose = 'Correct the image name',
   ): Finding => ({
     code: 'image',
     reason,
-    cause: `Image ${code(name)} cannot be pulled${why && `, because ${why}`}.${more}`,
+    cause: prose`Image ${code(name)} cannot be pulled${why && `, because ${why}`}.${more}`,
     suspects,
     evidence: [
       ...failureEvidence(subject, 'pull'),
@@ -150,7 +151,7 @@ export function imageFailure(subject: ContainerSubject): Finding | undefined {
     isRegistryFault ? finding(why, near, [], 'Use another image or registry') : finding(why, near, [image], fix)
   return {
     ...(mayBeReal && { remedy: { offer: placeholderOffer } }),
-    ...(secret ? finding(why, ` ${secret.why}`, [...secret.suspects, image], secret.fix) : withoutSecret()),
+    ...(secret ? finding(why, prose` ${secret.why}`, [...secret.suspects, image], secret.fix) : withoutSecret()),
     // The kubelet alternates between ErrImagePull and ImagePullBackOff, so report one stable reason.
     reason: 'ImagePullBackOff',
     image: name,

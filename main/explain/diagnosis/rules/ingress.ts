@@ -1,5 +1,6 @@
 import type { Suspect } from '../../../../preload/contract/finding.ts'
 import type { IngressServiceBackend } from '../../../api/generated/types.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { fieldAt, leavesOf } from '../../objects/field-path.ts'
 import { backendsOf, servesBackend } from '../../objects/relations/references.ts'
 import { causedBy, code, evidence, listStep, type Context, type RuleResult } from '../diagnosis.ts'
@@ -31,8 +32,8 @@ export function diagnoseIngress(ingress: Stored<'Ingress'>, context: Context): R
       reason: service ? 'Port not found' : 'Service not found',
       suspects: service && backendEnds(ingress, backend, service),
       cause:
-        `${titleOf(ingress)} routes to Service ${code(backend.name)}, which ` +
-        `${service ? `has no port ${code(port)}` : 'does not exist'}.`,
+        prose`${titleOf(ingress)} routes to Service ${code(backend.name)}, which ` +
+        prose`${service ? prose`has no port ${code(port)}` : 'does not exist'}.`,
       evidence: [
         ...evidence('Backend', `${backend.name}:${port}`),
         ...evidence('Service ports', service?.spec?.ports?.map((each) => each.port).join(', ')),
@@ -59,7 +60,7 @@ export function diagnoseIngress(ingress: Stored<'Ingress'>, context: Context): R
     code: 'missing-reference',
     reason: 'Secret not found',
     ...(hasIssuer(ingress) && { warning: true }),
-    cause: `${titleOf(ingress)} takes its TLS certificate from Secret ${code(tls.secretName)}, which does not exist.`,
+    cause: prose`${titleOf(ingress)} takes its TLS certificate from Secret ${code(tls.secretName)}, which does not exist.`,
     evidence: evidence('spec.tls.secretName', tls.secretName),
     next: listStep('secrets', namespace, checkNameText('Secret')),
   }
@@ -81,7 +82,7 @@ function noAddress(ingress: Stored<'Ingress'>, snapshot: Snapshot): RuleResult {
     return {
       code: 'missing-reference',
       reason: 'IngressClass not found',
-      cause: `${titleOf(ingress)} refers to IngressClass ${code(className)}, which does not exist.`,
+      cause: prose`${titleOf(ingress)} refers to IngressClass ${code(className)}, which does not exist.`,
       evidence: evidence(
         'IngressClasses',
         snapshot
@@ -98,8 +99,8 @@ function noAddress(ingress: Stored<'Ingress'>, snapshot: Snapshot): RuleResult {
     reason: 'No address',
     warning: true,
     cause: hasNoClass
-      ? `No Ingress controller serves ${titleOf(ingress)}, and the cluster has no IngressClass.`
-      : `No Ingress controller has published an address for ${titleOf(ingress)}.`,
+      ? prose`No Ingress controller serves ${titleOf(ingress)}, and the cluster has no IngressClass.`
+      : prose`No Ingress controller has published an address for ${titleOf(ingress)}.`,
     evidence: [
       ...evidence('status.loadBalancer', 'empty'),
       ...evidence('spec.ingressClassName', spec?.ingressClassName ?? 'not set'),

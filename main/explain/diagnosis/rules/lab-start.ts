@@ -1,5 +1,6 @@
 /** What a lab's own stop and start leave in its objects. A real cluster's snapshot has no such records. */
 import type { ContainerStatus } from '../../../api/generated/types.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { code, condition, evidence, kubectl, type Finding } from '../diagnosis.ts'
 import { runEnd } from '../judges/container.ts'
 import { isKind, type Snapshot, type Stored } from '../snapshot.ts'
@@ -53,7 +54,7 @@ export function endedByLabRestart(pod: Stored<'Pod'>, snapshot: Snapshot): Findi
     reason: 'Error',
     warning: isRetried,
     cause:
-      `The lab restarted while container ${code(name)} was running. ` +
+      prose`The lab restarted while container ${code(name)} was running. ` +
       'A pod with `restartPolicy: Never` then fails, just as it does when its node reboots.',
     evidence: evidence('Last termination', `${exit.reason}, exit code ${exit.exitCode}`),
     next: isRetried

@@ -1,5 +1,6 @@
 /** The last thing that went wrong with an object, for a finding that knows no cause. */
 import type { Failures } from '../../../../preload/contract/object-failure.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { evidence, type Diagnosis } from '../diagnosis.ts'
 import { lastSeen, sortEvents } from '../../objects/events.ts'
 import { groupBy } from '../../objects/group-by.ts'
@@ -80,5 +81,5 @@ export function withWarnings(diagnosis: Diagnosis, snapshot: Snapshot): Diagnosi
 }
 
 /** Quotes an error in a sentence. The text is empty or starts with a space. */
-export const lastErrorText = (error: string | undefined): string =>
-  error ? ` The last error was ${quoted(error)}.` : ''
+export const lastErrorText = (error: string | undefined): Prose =>
+  error ? prose` The last error was ${quoted(error)}.` : ''

@@ -1,6 +1,7 @@
 /** The only place that reads applications' logs. A log is evidence, so a field that it points to is only suspected. */
 import { isNear } from '../../../api/machinery/nearest-name.ts'
 import { cutShort } from '../../../text/cut.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { code } from '../diagnosis.ts'
 import { withoutValue } from './advice.ts'
 import { commandInputs, mountedFiles, occurrences, pathsIn, variablesOf, type Occurrence } from './container-inputs.ts'
@@ -46,7 +47,7 @@ function messageInJson(line: string): string | undefined {
 }
 
 /** Quotes the error without a timestamp and process ID, so that the finding stays the same from one run to the next. */
-export function quoted(error: string): string {
+export function quoted(error: string): Prose {
   const text = messageInJson(error) ?? error.replace(/^.*\d\d:\d\d:\d\d\S* (\[\w+\] )?(\d+#\d+: )?/, '')
   return code(cutShort(text.trim(), quoteMax))
 }
@@ -69,9 +70,9 @@ function inMountedFile(error: string, subject: ContainerSubject): Explanation | 
   if (line === undefined && /denied|read-only/i.test(error)) return undefined
   // A script in the file may only be reporting that something else failed.
   if (line === undefined && callError.test(error)) return undefined
-  const place = line === undefined ? file.place : `line ${number} of ${file.place}`
+  const place = line === undefined ? file.place : prose`line ${number} of ${file.place}`
   return {
-    why: `Its error message points to ${place}${file.isSecret ? '' : `: ${quoted(error)}`}.`,
+    why: prose`Its error message points to ${place}${file.isSecret ? '' : prose`: ${quoted(error)}`}.`,
     suspects: [line === undefined ? withoutValue(file.suspect()) : file.suspect(line)],
     fix: line === undefined ? 'Correct the file' : `Correct line ${number} of the file`,
   }
@@ -85,7 +86,7 @@ function quotedLine(error: string, subject: ContainerSubject): Explanation | und
     const number = file.text.split('\n').findIndex((each) => each.trim() === line) + 1
     if (number > 0)
       return {
-        why: `Its error message quotes line ${number} of ${file.place}.`,
+        why: prose`Its error message quotes line ${number} of ${file.place}.`,
         suspects: [file.suspect(line)],
         fix: `Correct line ${number} of the file`,
       }
@@ -106,9 +107,9 @@ function unsetVariable(lines: readonly string[], subject: ContainerSubject): Exp
     const near = variables.find((each) => isNear(each.name, name))
     if (near)
       return {
-        why: `Its log says that it needs variable ${code(name)}, but the container has ${code(near.name)} instead.`,
+        why: prose`Its log says that it needs variable ${code(name)}, but the container has ${code(near.name)} instead.`,
         suspects: [near.declaration()],
-        fix: `Rename variable ${code(near.name)} to ${code(name)}`,
+        fix: prose`Rename variable ${code(near.name)} to ${code(name)}`,
       }
   }
   const [name] = namesIn(errors.toReversed())
@@ -116,9 +117,9 @@ function unsetVariable(lines: readonly string[], subject: ContainerSubject): Exp
   const uses = occurrences(name, commandInputs(subject))
   if (uses.length > 0 && uses.every((use) => isPrinted(use, name))) return undefined
   return {
-    why: `Its log says that it needs variable ${code(name)}, which is not set.`,
+    why: prose`Its log says that it needs variable ${code(name)}, which is not set.`,
     suspects: [withoutValue(containerField(subject, ['env']))],
-    fix: `Set variable ${code(name)}`,
+    fix: prose`Set variable ${code(name)}`,
   }
 }
 
@@ -130,7 +131,7 @@ function skippedEntrypoint(lines: readonly string[], subject: ContainerSubject):
   const refusesRoot = lines.some((line) => /"root" execution of|cannot be run as root|run \w+ as root/.test(line))
   if (!refusesRoot || !subject.spec.command) return undefined
   return {
-    why: `Its log says that the program refuses to run as root. The container's ${code('command')} replaces the image's entrypoint, which would switch to another user.`,
+    why: prose`Its log says that the program refuses to run as root. The container's ${code('command')} replaces the image's entrypoint, which would switch to another user.`,
     suspects: [containerField(subject, ['command'])],
     fix: "Move the command to `args`, so that the image's entrypoint runs",
   }
@@ -150,9 +151,9 @@ function reportedRefusal(error: string, subject: ContainerSubject): Explanation 
     .sort((a, b) => b.length - a.length)
   if (/permission denied/i.test(error)) {
     const user = securityField(subject, 'runAsUser')
-    const why = `Its log says that it has no permission to access ${code(path)}. The container runs as user ${code(user.value)}.`
+    const why = prose`Its log says that it has no permission to access ${code(path)}. The container runs as user ${code(user.value)}.`
     return Number(user.value)
-      ? { why, suspects: [user], fix: `Compare ${code('runAsUser')} with the owner of ${code(path)}` }
+      ? { why, suspects: [user], fix: prose`Compare ${code('runAsUser')} with the owner of ${code(path)}` }
       : undefined
   }
   const type = absence.test(error) ? 'missing' : /read-only file system/i.test(error) && 'read-only'
@@ -160,7 +161,7 @@ function reportedRefusal(error: string, subject: ContainerSubject): Explanation 
   const mount = mountPath === undefined ? undefined : { path: mountPath, mountPath }
   const { what, why, suspects, advice } = judgeRefusal({ reason: { type }, path, mount, program: '' }, subject)
   const [first, ...others] = suspects
-  return first && { why: `Its log says that it ${what}. ${why}`, suspects: [first, ...others], fix: advice }
+  return first && { why: prose`Its log says that it ${what}. ${why}`, suspects: [first, ...others], fix: advice }
 }
 
 /** Finds a likely cause in the last lines that a container wrote before it failed. */

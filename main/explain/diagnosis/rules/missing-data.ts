@@ -1,6 +1,7 @@
 /** Finds where a pod names a ConfigMap, a Secret, a claim or a key that does not exist. */
 import type { MissingData } from '../../../../preload/contract/object-failure.ts'
 import { nearestName } from '../../../api/machinery/nearest-name.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { fieldAt, leavesOf, type FieldPath } from '../../objects/field-path.ts'
 import { code, listStep, type Finding } from '../diagnosis.ts'
 import type { Dependency } from '../../objects/relations/references.ts'
@@ -34,9 +35,9 @@ function referencesTo(pod: Pod, kind: Dependency['kind']): { path: FieldPath; na
 }
 
 /** Says which namespace has an object that its own lacks. Empty if none does. */
-export function namesakeText(kind: string, name: string, snapshot: Snapshot): string {
+export function namesakeText(kind: string, name: string, snapshot: Snapshot): Prose {
   const other = isKindName(kind) ? snapshot.list(kind).find(({ metadata }) => metadata.name === name) : undefined
-  return other ? ` Namespace ${code(other.metadata.namespace)} has a ${kind} with that name.` : ''
+  return other ? prose` Namespace ${code(other.metadata.namespace)} has a ${kind} with that name.` : ''
 }
 
 export function missingObject(pod: Pod, kind: Dependency['kind'], name: string, snapshot: Snapshot): Advice {
@@ -47,7 +48,7 @@ export function missingObject(pod: Pod, kind: Dependency['kind'], name: string, 
   const reference = referencesTo(pod, kind).find((each) => each.name === name)
   const suspect = reference && podField(pod, reference.path, snapshot)
   return {
-    cause: `The pod needs ${kind} ${code(name)}, which does not exist in namespace ${code(namespace)}.${hint}`,
+    cause: prose`The pod needs ${kind} ${code(name)}, which does not exist in namespace ${code(namespace)}.${hint}`,
     suspects: [...(suspect ? [suspect] : []), ...(near ? [] : [{ target: { group: '', kind, namespace, name } }])],
     next:
       suspect && near
@@ -57,7 +58,7 @@ export function missingObject(pod: Pod, kind: Dependency['kind'], name: string, 
 }
 
 /** Explains a missing object or key. `opening` is a clause that says what fails. */
-export function missingData(pod: Pod, missing: MissingData, opening: string, snapshot: Snapshot): Advice | undefined {
+export function missingData(pod: Pod, missing: MissingData, opening: Prose, snapshot: Snapshot): Advice | undefined {
   const { namespace } = pod.metadata
   const { kind } = missing
   if (missing.reason === 'missing-object')
@@ -74,12 +75,12 @@ export function missingData(pod: Pod, missing: MissingData, opening: string, sna
     const otherEnd = source && withoutValue(fieldOf(source, near ? ['data', near] : ['data']))
     const correction = near ? correctTypoText(key, near) : "Correct the key's name"
     return {
-      cause: `${opening}, because ${kind} ${code(name)} has no key ${code(key)}.${alternativesText(key, keys, 'key')}`,
+      cause: prose`${opening}, because ${kind} ${code(name)} has no key ${code(key)}.${alternativesText(key, keys, 'key')}`,
       suspects: otherEnd ? [suspect, otherEnd] : [suspect],
       next:
         near || !otherEnd
           ? fixStep(suspect, correction, pod, snapshot)
-          : fixStep(otherEnd, `Add key ${code(key)} to the ${kind}`, pod, snapshot),
+          : fixStep(otherEnd, prose`Add key ${code(key)} to the ${kind}`, pod, snapshot),
     }
   }
   return undefined

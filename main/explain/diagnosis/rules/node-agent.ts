@@ -10,6 +10,7 @@ import { editStep, titleOf } from '../wording.ts'
 import { withoutValue } from './advice.ts'
 import { barringTaints } from '../../../api/machinery/node-fit.ts'
 import { nodeMisses } from '../../../api/machinery/selector-misses.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { nodeChoice } from '../judges/pending.ts'
 
 type DaemonSet = Stored<'DaemonSet'>
@@ -22,11 +23,11 @@ export function agentOn(set: DaemonSet, node: string, snapshot: Snapshot): Store
 }
 
 /** Explains why the node has no working pod of the DaemonSet. `role` is what that pod is to the node. */
-export function agentCause(set: DaemonSet, nodeName: string, role: string, context: Context): Diagnosis | undefined {
+export function agentCause(set: DaemonSet, nodeName: string, role: Prose, context: Context): Diagnosis | undefined {
   const { snapshot } = context
   const [pod, node, template] = [agentOn(set, nodeName, snapshot), snapshot.get('Node', nodeName), podOf(set)]
   if (pod || !node || !template) return causedBy(context, [pod], '')
-  const opening = `Node ${code(nodeName)} has no ${role}, because ${titleOf(set)} runs no pod on it.`
+  const opening = prose`Node ${code(nodeName)} has no ${role}, because ${titleOf(set)} runs no pod on it.`
   const common = {
     origin: set,
     code: 'node-skipped' as const,
@@ -44,8 +45,8 @@ export function agentCause(set: DaemonSet, nodeName: string, role: string, conte
     return {
       ...common,
       cause: key
-        ? `${opening} The DaemonSet requires the label ${code(`${key}=${value}`)}, which the node does not have.`
-        : `${opening} The DaemonSet's node affinity excludes the node.`,
+        ? prose`${opening} The DaemonSet requires the label ${code(`${key}=${value}`)}, which the node does not have.`
+        : prose`${opening} The DaemonSet's node affinity excludes the node.`,
       suspects: present(own, key !== undefined && fieldOf(node, ['metadata', 'labels', key])),
       next: editStep(own, set, snapshot, 'Let the DaemonSet run on this node, or label the node to match'),
     }
@@ -56,7 +57,7 @@ export function agentCause(set: DaemonSet, nodeName: string, role: string, conte
   const own = withoutValue(fieldOf(set, 'spec.template.spec.tolerations'))
   return {
     ...common,
-    cause: `${opening} The DaemonSet does not tolerate the node's taint ${code(taintText(taint))}.`,
+    cause: prose`${opening} The DaemonSet does not tolerate the node's taint ${code(taintText(taint))}.`,
     suspects: [own, fieldOf(node, 'spec.taints')],
     next: editStep(own, set, snapshot, 'Add a toleration for the taint'),
   }

@@ -9,6 +9,7 @@ import { taintText } from '../../../api/machinery/taints.ts'
 import type { FieldPath } from '../../objects/field-path.ts'
 import { buildCommand } from '../../../text/build-command.ts'
 import { counted } from '../../../text/number.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { code, listStep, type NextStep } from '../diagnosis.ts'
 import { nodeChoice } from '../judges/pending.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
@@ -20,9 +21,9 @@ type Node = Stored<'Node'>
 
 export interface Obstacle {
   /** A clause that completes "No node fits the pod, because". */
-  readonly why: string
+  readonly why: Prose
   /** Further sentences, each after a space. */
-  readonly more?: string | undefined
+  readonly more?: Prose | undefined
   readonly suspects?: readonly Suspect[] | undefined
   readonly next: NextStep
   /** A node whose own problem is the likely cause. */
@@ -49,7 +50,7 @@ function unmatchedLabel(pod: Pod, snapshot: Snapshot): Obstacle {
     const suspect = podField(pod, values.length > 0 ? valuePath : keyPath, snapshot)
     const near = nearestName(word, names)
     return {
-      why: `${opening} requires the label ${code(wanted === undefined ? key : `${key}=${wanted}`)}, which no node has`,
+      why: prose`${opening} requires the label ${code(wanted === undefined ? key : `${key}=${wanted}`)}, which no node has`,
       more: hint,
       suspects: [suspect],
       next: near ? fixStep(suspect, correctTypoText(word, near), pod, snapshot) : nodeLabels,
@@ -92,10 +93,10 @@ export function barrierOf(pod: Pod, node: Node, filter: string, snapshot: Snapsh
     .filter((each) => each.node !== node.metadata.name && each.failures[0]?.plugin === filter)
     .filter((each) => each.failures.every(({ details }) => details?.[0] !== 'control-plane'))
     .filter((each) => taintsOf(snapshot.get('Node', each.node)).some(({ key }) => key === taint.key)).length
-  const named = `node ${code(node.metadata.name)}${others > 0 ? ` and ${counted(others, 'other node')}` : ''}`
+  const named = prose`node ${code(node.metadata.name)}${others > 0 ? ` and ${counted(others, 'other node')}` : ''}`
   if (taint.key === cordonTaint.key)
     return {
-      why: `${named} ${others > 0 ? 'are' : 'is'} cordoned`,
+      why: prose`${named} ${others > 0 ? 'are' : 'is'} cordoned`,
       more: ' A cordoned node accepts no new pods.',
       suspects: [fieldOf(node, 'spec.unschedulable')],
       next: {
@@ -105,7 +106,7 @@ export function barrierOf(pod: Pod, node: Node, filter: string, snapshot: Snapsh
       },
     }
   const text = taintText(taint)
-  const why = `it does not tolerate the taint ${code(text)} on ${named}`
+  const why = prose`it does not tolerate the taint ${code(text)} on ${named}`
   const onNode = fieldOf(node, ['spec', 'taints', node.spec?.taints?.indexOf(taint) ?? 0], text)
   if (taint.key.startsWith('node.kubernetes.io/')) {
     const command = buildCommand('kubectl describe node', [node.metadata.name])
@@ -118,8 +119,8 @@ export function barrierOf(pod: Pod, node: Node, filter: string, snapshot: Snapsh
     more:
       near &&
       suspect.value &&
-      ` The pod's toleration does not match, because its ${near.field} is ${code(suspect.value)}.`,
+      prose` The pod's toleration does not match, because its ${near.field} is ${code(suspect.value)}.`,
     suspects: [near ? suspect : { ...suspect, value: undefined }, onNode],
-    next: fixStep(suspect, `Give the pod a toleration for ${code(text)}`, pod, snapshot),
+    next: fixStep(suspect, prose`Give the pod a toleration for ${code(text)}`, pod, snapshot),
   }
 }

@@ -3,6 +3,7 @@ import type { Overwrite, Writer } from '../../../../preload/contract/evidence.ts
 import { groupOf, keyOf, referenceTo, type ApiObject } from '../../objects/object.ts'
 import { counted } from '../../../text/number.ts'
 import { clockText } from '../../../text/time.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { code, evidence, kubectl, type Diagnosis } from '../diagnosis.ts'
 import { present } from '../present.ts'
 import { isKindName, type Snapshot } from '../snapshot.ts'
@@ -50,12 +51,12 @@ export function diagnoseOverwrite(overwrite: Overwrite, snapshot: Snapshot): Dia
   const isRevised = ({ object, time, workload }: ReturnType<Snapshot['sources']['writes']>[number]): boolean =>
     time > lastAt && !workload && present(one, other).some((each) => keyOf(referenceTo(each)) === keyOf(object))
   if (snapshot.sources.writes().some(isRevised)) return undefined
-  const writerName = ({ user, program, isUser }: Writer, source: ApiObject | undefined): string => {
+  const writerName = ({ user, program, isUser }: Writer, source: ApiObject | undefined): Prose => {
     if (source) return titleOf(source)
     return code(isUser ? program : user)
   }
-  const to = ({ value }: Overwrite['first']): string => (value === undefined ? '' : ` to ${code(value)}`)
-  const writes = `${writerName(first, one)} sets it${to(first)}, and ${writerName(second, other)} sets it back${to(second)}.`
+  const to = ({ value }: Overwrite['first']): Prose => (value === undefined ? '' : prose` to ${code(value)}`)
+  const writes = prose`${writerName(first, one)} sets it${to(first)}, and ${writerName(second, other)} sets it back${to(second)}.`
   const sources = present(one, other)
   const common = {
     origin,
@@ -76,7 +77,7 @@ export function diagnoseOverwrite(overwrite: Overwrite, snapshot: Snapshot): Dia
       ...common,
       reason: 'Flapping',
       isConflict: true,
-      cause: `Two writers keep overwriting ${code(field)} of ${titleOf(origin)}. ${writes}`,
+      cause: prose`Two writers keep overwriting ${code(field)} of ${titleOf(origin)}. ${writes}`,
       next: next('Let only one of the two writers set the field'),
     }
   return {
@@ -84,7 +85,7 @@ export function diagnoseOverwrite(overwrite: Overwrite, snapshot: Snapshot): Dia
     reason: 'Edit overwritten',
     warning: true,
     denial: `overwrite of ${keyOf(overwrite.object)} ${field}`,
-    cause: `${writerName(second, other)} overwrites an edit to ${code(field)} of ${titleOf(origin)}. ${writes}`,
+    cause: prose`${writerName(second, other)} overwrites an edit to ${code(field)} of ${titleOf(origin)}. ${writes}`,
     next: next('Make the change in the object that the value comes from'),
   }
 }

@@ -1,6 +1,6 @@
 import type { PodSpec } from '../../../api/generated/types.ts'
 import { cpuMillis, quantityValue } from '../../../api/machinery/quantity.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../text/marked-text.ts'
 import { leavesOf, type FieldPath } from '../../objects/field-path.ts'
 
 export type Side = 'requests' | 'limits'
@@ -16,12 +16,12 @@ const resourceNouns = new Map([
   ['pids', 'process IDs'],
 ])
 
-export const resourceText = (resource: string): string => resourceNouns.get(resource) ?? code(resource)
+export const resourceText = (resource: string): Prose => resourceNouns.get(resource) ?? code(resource)
 
 const isBareNumber = (quantity: string): boolean => /^[\d.]+$/.test(quantity)
 
 /** Formats a quantity as it is written, and adds the unit to a bare number: "2 CPUs", "128 bytes", "`500m`". */
-export function quantityText(resource: string, quantity = '0'): string {
+export function quantityText(resource: string, quantity = '0'): Prose {
   const plural = quantity === '1' ? '' : 's'
   if (!isBareNumber(quantity)) return code(quantity)
   if (resource === 'cpu') return `${quantity} CPU${plural}`
@@ -29,11 +29,13 @@ export function quantityText(resource: string, quantity = '0'): string {
 }
 
 /** Formats a quantity with its resource: "2 CPUs", "`500m` of CPU", "`1Gi` of memory". */
-export function amountText(resource: string, quantity = '0'): string {
+export function amountText(resource: string, quantity = '0'): Prose {
   const text = quantityText(resource, quantity)
   if (resource === 'cpu' && isBareNumber(quantity)) return text
   const unit = quantity === '1' ? 'unit' : 'units'
-  return isBareNumber(text) ? `${text} ${unit} of ${resourceText(resource)}` : `${text} of ${resourceText(resource)}`
+  return isBareNumber(text)
+    ? prose`${text} ${unit} of ${resourceText(resource)}`
+    : prose`${text} of ${resourceText(resource)}`
 }
 
 /** Lists each container's field for a resource, from the smallest amount to the largest. Unset ones come first. */

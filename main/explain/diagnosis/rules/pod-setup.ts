@@ -12,6 +12,7 @@ import { lastErrorText } from './last-error.ts'
 import { claimNamesOf, rolloutDeadlock } from './rollout-deadlock.ts'
 import { lacksNetwork } from './cluster.ts'
 import type { ResourceClaim } from '../../../api/generated/types.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 
 type Pod = Stored<'Pod'>
 
@@ -93,8 +94,8 @@ function adviceFor(
   failure: SetupFailure,
   snapshot: Snapshot,
 ): Pick<Finding, 'cause' | 'suspects' | 'next' | 'isConflict'> {
-  const advice = (why: string, suspects?: [Suspect, ...Suspect[]], fix?: string): ReturnType<typeof adviceFor> => ({
-    cause: `${opening}, because ${why}.`,
+  const advice = (why: Prose, suspects?: [Suspect, ...Suspect[]], fix?: string): ReturnType<typeof adviceFor> => ({
+    cause: prose`${opening}, because ${why}.`,
     suspects,
     next:
       suspects && fix
@@ -103,21 +104,22 @@ function adviceFor(
   })
   const volumes = pod.spec?.volumes ?? []
   const index = volumes.findIndex(({ name }) => name === failure.volume)
-  const volume = failure.volume ? `volume ${code(failure.volume)}` : 'a volume'
+  const volume = failure.volume ? prose`volume ${code(failure.volume)}` : 'a volume'
   switch (failure.reason) {
     case 'missing-object':
     case 'missing-key':
       return (
-        missingData(pod, failure, opening, snapshot) ?? advice(`the kubelet has not yet tried again to mount ${volume}`)
+        missingData(pod, failure, opening, snapshot) ??
+        advice(prose`the kubelet has not yet tried again to mount ${volume}`)
       )
     case 'host-path': {
       const { path, type } = volumes[index]?.hostPath ?? {}
-      const why = `${volume} needs a ${code(type)} at ${code(path)} on node ${code(pod.spec?.nodeName)}, and there is none`
+      const why = prose`${volume} needs a ${code(type)} at ${code(path)} on node ${code(pod.spec?.nodeName)}, and there is none`
       const suspect = podField(pod, ['spec', 'volumes', index, 'hostPath', 'path'], snapshot)
       return advice(why, [suspect], 'Correct the `path` or the `type` of the `hostPath` volume')
     }
     case 'mount': {
-      const why = `${volume} cannot be attached or mounted`
+      const why = prose`${volume} cannot be attached or mounted`
       const source = volumeSourceField(pod, failure.volume, snapshot)
       if (source) return advice(why, [source])
       return index < 0 ? advice(why) : advice(why, [withoutValue(podField(pod, ['spec', 'volumes', index], snapshot))])
@@ -147,7 +149,7 @@ function adviceFor(
       if (!tiny) return advice("the node cannot create the pod's sandbox")
       const suspect = podField(pod, tiny, snapshot)
       return advice(
-        `its memory limit of ${quantityText('memory', suspect.value)} is too low to start any process`,
+        prose`its memory limit of ${quantityText('memory', suspect.value)} is too low to start any process`,
         [suspect],
         'Raise the memory limit',
       )
@@ -155,7 +157,7 @@ function adviceFor(
     case 'runtime-handler': {
       const runtimeClass = snapshot.get('RuntimeClass', pod.spec?.runtimeClassName ?? '')
       return advice(
-        `its RuntimeClass needs the runtime handler ${code(failure.handler)}, which the node does not have`,
+        prose`its RuntimeClass needs the runtime handler ${code(failure.handler)}, which the node does not have`,
         [podField(pod, 'spec.runtimeClassName', snapshot), ...(runtimeClass ? [fieldOf(runtimeClass, 'handler')] : [])],
         'Use a RuntimeClass whose handler the nodes have',
       )

@@ -1,5 +1,6 @@
 import { jsonEqual } from '../../../api/machinery/equality.ts'
 import { buildCommand } from '../../../text/build-command.ts'
+import { prose } from '../../../text/marked-text.ts'
 import {
   causedBy,
   code,
@@ -55,7 +56,7 @@ export function diagnosePod(pod: Pod, context: Context): RuleResult {
     return {
       code: 'missing-reference',
       reason: 'Node not found',
-      cause: `The pod is assigned to node ${code(nodeName)}, which does not exist.${suggestionText(nodeName, namesOf(snapshot, 'Node'))}`,
+      cause: prose`The pod is assigned to node ${code(nodeName)}, which does not exist.${suggestionText(nodeName, namesOf(snapshot, 'Node'))}`,
       suspects: [podField(pod, 'spec.nodeName', snapshot)],
       evidence: evidence('spec.nodeName', nodeName),
       next: listStep('nodes', '', 'List the nodes'),
@@ -110,7 +111,7 @@ function notReady(pod: Pod, { snapshot }: Context): RuleResult {
       ...common,
       code: 'not-ready',
       reason: ready.reason,
-      cause: `The pod is not ready, because no controller has set its readiness gate ${code(gate.conditionType)} to ${code('True')}.`,
+      cause: prose`The pod is not ready, because no controller has set its readiness gate ${code(gate.conditionType)} to ${code('True')}.`,
       suspects: [podField(pod, 'spec.readinessGates', snapshot, gate.conditionType)],
     }
   const done = pod.status?.containerStatuses?.find(
@@ -123,7 +124,7 @@ function notReady(pod: Pod, { snapshot }: Context): RuleResult {
       code: 'not-ready',
       reason: 'NotReady',
       isSymptom: true,
-      cause: `Container ${code(done.name)} has finished while another container is still running, so ${result}.`,
+      cause: prose`Container ${code(done.name)} has finished while another container is still running, so ${result}.`,
     }
   }
   const init = pod.status?.initContainerStatuses?.findLast(
@@ -135,13 +136,13 @@ function notReady(pod: Pod, { snapshot }: Context): RuleResult {
   const sidecar =
     (command ?? args ?? restartPolicy)
       ? ''
-      : ` To run beside them as a sidecar, it needs ${code('restartPolicy: Always')}.`
+      : prose` To run beside them as a sidecar, it needs ${code('restartPolicy: Always')}.`
   return {
     ...common,
     code: 'not-ready',
     reason: 'Init container running',
     isSymptom: true,
-    cause: `Init container ${code(init.name)} has been running for over a minute, and the other containers cannot start until it finishes.${sidecar}`,
+    cause: prose`Init container ${code(init.name)} has been running for over a minute, and the other containers cannot start until it finishes.${sidecar}`,
     log: { namespace, pod: name, container: init.name, previous: false, restarts: init.restartCount },
     next: {
       purpose: "Read the init container's log to see what it is waiting for",

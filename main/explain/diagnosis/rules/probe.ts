@@ -15,6 +15,7 @@ import { lastErrorText } from './last-error.ts'
 import { isStarting, probeSeconds } from './waiting.ts'
 import { stalledSeconds } from './stalled.ts'
 import { probeCallKey } from '../../../api/machinery/call-keys.ts'
+import { joined, prose, type Prose } from '../../../text/marked-text.ts'
 import { causedByRefusal } from './refused-calls.ts'
 import { isPlainMiss } from '../judges/refusal/judge.ts'
 
@@ -63,7 +64,7 @@ function wrongPort(probed: Probed): Explanation | undefined {
     if (!isLoopback(gap.address)) return undefined
     const [binding] = [gap.address, 'localhost'].flatMap((word) => occurrences(word, inputs))
     return {
-      why: `The container listens on port ${code(port)} only at ${code(gap.address)}, but the kubelet connects to the pod's IP address.`,
+      why: prose`The container listens on port ${code(port)} only at ${code(gap.address)}, but the kubelet connects to the pod's IP address.`,
       suspects: binding ? [binding.input.suspect(binding.line), suspect] : [suspect],
       fix: 'Make the program listen on all addresses, or use an `exec` probe',
     }
@@ -73,19 +74,19 @@ function wrongPort(probed: Probed): Explanation | undefined {
   const hasOthers = (probed.object.spec?.containers.length ?? 0) > 1
   const isDeclared = probed.spec.ports?.some(({ containerPort }) => ports.includes(containerPort))
   if (ports.length === 0 || (hasOthers && !setting && !isDeclared)) return undefined
-  const mismatch = `The probe uses port ${code(port)}, but the container listens on ${ports.map(code).join(' and ')}`
+  const mismatch = prose`The probe uses port ${code(port)}, but the container listens on ${joined(ports.map(code), ' and ')}`
   const [unread] = occurrences(String(port), mountedFiles(probed))
   const fix = 'Make the probe and the program use the same port'
   if (setting)
     return {
-      why: `${mismatch}, which is set in ${placeOf(setting)}.`,
+      why: prose`${mismatch}, which is set in ${placeOf(setting)}.`,
       suspects: [suspect, setting.input.suspect(setting.line)],
       fix,
     }
-  if (!unread) return { why: `${mismatch}.`, suspects: [suspect], fix }
+  if (!unread) return { why: prose`${mismatch}.`, suspects: [suspect], fix }
   const { place, path, mount } = unread.input
   return {
-    why: `${mismatch}. Port ${code(port)} appears in ${place}, which is mounted at ${code(path)}. The program might not be reading that file.`,
+    why: prose`${mismatch}. Port ${code(port)} appears in ${place}, which is mounted at ${code(path)}. The program might not be reading that file.`,
     suspects: [suspect, containerField(probed, ['volumeMounts', mount, 'mountPath'])],
     fix: 'Mount the file where the program reads it, or correct the port',
   }
@@ -103,7 +104,7 @@ function misspelledPath(probed: Probed): Explanation | undefined {
       const near = occurrences(path, inputs).length === 0 && nearPath(path, inputs)
       if (!near) continue
       return {
-        why: `The probe uses ${code(path)}, but ${placeOf(near)} has ${code(near.path)}.`,
+        why: prose`The probe uses ${code(path)}, but ${placeOf(near)} has ${code(near.path)}.`,
         suspects: [containerField(probed, [...probed.handler, ...field]), near.input.suspect(near.line)],
         fix: 'Use the same path in both places',
       }
@@ -114,7 +115,7 @@ function misspelledPath(probed: Probed): Explanation | undefined {
 /** Finds a mistake in the probe that the failure proves. */
 function provenMistake(probed: Probed): Explanation | undefined {
   const { probe, failure, spec, handler } = probed
-  const explanation = (why: string, field: FieldPath, fix: string): Explanation => ({
+  const explanation = (why: Prose, field: FieldPath, fix: string): Explanation => ({
     why,
     suspects: [containerField(probed, [...handler, ...field])],
     fix,
@@ -128,7 +129,7 @@ function provenMistake(probed: Probed): Explanation | undefined {
     )
   if (failure.reason === 'no-executable')
     return explanation(
-      `The image has no executable ${code(probe.exec?.command?.[0])}.`,
+      prose`The image has no executable ${code(probe.exec?.command?.[0])}.`,
       ['command', 0],
       "Correct the probe's command",
     )
@@ -136,20 +137,20 @@ function provenMistake(probed: Probed): Explanation | undefined {
     const name = String(portOf(probe))
     const names = (spec.ports ?? []).flatMap((each) => each.name ?? [])
     return explanation(
-      `The probe uses a port named ${code(name)}, but the container has no port with that name.${alternativesText(name, names, 'port name')}`,
+      prose`The probe uses a port named ${code(name)}, but the container has no port with that name.${alternativesText(name, names, 'port name')}`,
       ['port'],
       "Correct the probe's port",
     )
   }
   if (failure.status !== 404) return undefined
-  const why = `The probe requests ${code(probe.httpGet?.path)}, and the server answers with status 404.`
+  const why = prose`The probe requests ${code(probe.httpGet?.path)}, and the server answers with status 404.`
   const typo = misspelledPath(probed)
   return typo
-    ? { ...typo, why: `${why} ${typo.why}` }
+    ? { ...typo, why: prose`${why} ${typo.why}` }
     : explanation(why, ['path'], 'Point the probe at a path that the server serves')
 }
 
-function symptomText(probed: Probed, type: ProbeType): string {
+function symptomText(probed: Probed, type: ProbeType): Prose {
   const { failure, probe, port, spec } = probed
   if (failure.reason === 'refused') {
     const isDeadline = type === 'startup' || (type === 'liveness' && !spec.startupProbe)
@@ -157,14 +158,14 @@ function symptomText(probed: Probed, type: ProbeType): string {
     const deadline = isDeadline
       ? ` The probe gives the program at most ${counted(allowed, 'second')} to start listening.`
       : ''
-    return `Nothing accepts the probe's connection on port ${code(port)}.${deadline}`
+    return prose`Nothing accepts the probe's connection on port ${code(port)}.${deadline}`
   }
   if (failure.reason === 'status')
-    return `The probe requests ${code(probe.httpGet?.path)}, and the server answers with status ${failure.status}.`
+    return prose`The probe requests ${code(probe.httpGet?.path)}, and the server answers with status ${failure.status}.`
   if (failure.reason === 'timeout')
-    return `The probe gets no answer within the ${counted(probe.timeoutSeconds ?? 1, 'second')} that ${code('timeoutSeconds')} allows.`
+    return prose`The probe gets no answer within the ${counted(probe.timeoutSeconds ?? 1, 'second')} that ${code('timeoutSeconds')} allows.`
   if (failure.reason !== 'exit-code') return ''
-  return `The probe's command exits with an error.${lastErrorText(probeOutputIn(failureEvidence(probed, type)[0]?.text))}`
+  return prose`The probe's command exits with an error.${lastErrorText(probeOutputIn(failureEvidence(probed, type)[0]?.text))}`
 }
 
 function targetText(probe: Probe): string {
@@ -173,7 +174,7 @@ function targetText(probe: Probe): string {
 }
 
 /** Reports a failing probe. `effect` is a sentence about what the failing probe does to the container. */
-export function probeFinding(subject: ContainerSubject, type: ProbeType, effect: string): Finding {
+export function probeFinding(subject: ContainerSubject, type: ProbeType, effect: Prose): Finding {
   const { spec, object: pod, snapshot } = subject
   const probe = spec[`${type}Probe`] ?? {}
   const named = portOf(probe)
@@ -195,7 +196,7 @@ export function probeFinding(subject: ContainerSubject, type: ProbeType, effect:
   return {
     code: 'probe',
     reason: `${titles[type]} probe failed`,
-    cause: [effect, proven ? '' : symptomText(probed, type), explanation?.why].filter(Boolean).join(' '),
+    cause: joined([effect, proven ? '' : symptomText(probed, type), explanation?.why].filter(Boolean), ' '),
     suspects: explanation?.suspects,
     isSymptom: !proven,
     ...((probe.httpGet ?? probe.tcpSocket) &&
@@ -221,7 +222,7 @@ const slowStartSeconds = 300
 function longStart(subject: ContainerSubject, probe: Probe, ranSeconds: number): Finding | undefined {
   const failingSeconds = ranSeconds - (probe.initialDelaySeconds ?? 0)
   if (failingSeconds < stalledSeconds || !failureOf(subject, 'startup')) return undefined
-  const effect = `${subject.title} still fails its startup probe, which gives it ${probeSeconds(probe, probe.failureThreshold ?? 3)} seconds to start.`
+  const effect = prose`${subject.title} still fails its startup probe, which gives it ${probeSeconds(probe, probe.failureThreshold ?? 3)} seconds to start.`
   const finding = probeFinding(subject, 'startup', effect)
   return finding.suspects || failingSeconds >= slowStartSeconds ? { ...finding, warning: true } : undefined
 }
@@ -243,7 +244,7 @@ export function unreadyContainer(subject: ContainerSubject): Finding | undefined
   const finding = probeFinding(
     subject,
     type,
-    `${title} is running but fails its ${type} probe, so Services send no traffic to the pod.`,
+    prose`${title} is running but fails its ${type} probe, so Services send no traffic to the pod.`,
   )
   const isSilent = !finding.suspects && failureOf(subject, type)?.reason === 'refused' && status.restartCount === 0
   return isSilent && isStarting(spec, status, snapshot) ? undefined : finding

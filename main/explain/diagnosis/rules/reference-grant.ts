@@ -1,4 +1,5 @@
 /** Explains `RefNotPermitted`: which reference crosses namespaces, and what the nearest ReferenceGrant lacks. */
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { leavesOf, fieldAt, type FieldPath } from '../../objects/field-path.ts'
 import { type ApiObject, gatewayGroup } from '../../objects/object.ts'
 import { code, listStep, type Finding } from '../diagnosis.ts'
@@ -41,16 +42,11 @@ export function ungrantedReference(
     const local = grants.filter(({ metadata }) => metadata.namespace === namespace)
     if (local.some((grant) => admitsUser(grant) && offersTarget(grant))) continue
     const reference = fieldOf(user, path)
-    const opening = `${titleOf(user)} is not allowed to use ${kind} ${code(name)} in namespace ${code(namespace)}, because no ReferenceGrant in that namespace permits it.`
-    const blame = (
-      grant: ApiObject,
-      field: string,
-      why: string,
-      fix: string,
-    ): ReturnType<typeof ungrantedReference> => {
+    const opening = prose`${titleOf(user)} is not allowed to use ${kind} ${code(name)} in namespace ${code(namespace)}, because no ReferenceGrant in that namespace permits it.`
+    const blame = (grant: ApiObject, field: string, why: Prose, fix: Prose): ReturnType<typeof ungrantedReference> => {
       const suspect = fieldOf(grant, field)
       return {
-        cause: `${opening} ${titleOf(grant)} ${why}.`,
+        cause: prose`${opening} ${titleOf(grant)} ${why}.`,
         suspects: [suspect, reference],
         next: fixStep(suspect, fix, user, snapshot),
       }
@@ -61,21 +57,26 @@ export function ungrantedReference(
       return blame(
         misplaced,
         'metadata.namespace',
-        `is in namespace ${code(own)}, but it must be in the same namespace as the ${kind}`,
-        `Set the namespace to ${code(namespace)}`,
+        prose`is in namespace ${code(own)}, but it must be in the same namespace as the ${kind}`,
+        prose`Set the namespace to ${code(namespace)}`,
       )
     const forUser = local.find(admitsUser)
     if (forUser)
-      return blame(forUser, 'spec.to', `does not list that ${kind}`, `Add ${kind} ${code(name)} to ${code('spec.to')}`)
+      return blame(
+        forUser,
+        'spec.to',
+        `does not list that ${kind}`,
+        prose`Add ${kind} ${code(name)} to ${code('spec.to')}`,
+      )
     const forTarget = local.find(offersTarget)
     if (forTarget)
       return blame(
         forTarget,
         'spec.from',
-        `does not list ${user.kind}s from namespace ${code(own)}`,
-        `Add an entry with kind ${code(user.kind)} and namespace ${code(own)} to ${code('spec.from')}`,
+        prose`does not list ${user.kind}s from namespace ${code(own)}`,
+        prose`Add an entry with kind ${code(user.kind)} and namespace ${code(own)} to ${code('spec.from')}`,
       )
-    const purpose = `Create a ReferenceGrant in namespace ${code(namespace)} that lets ${user.kind}s from namespace ${code(own)} use ${kind}s`
+    const purpose = prose`Create a ReferenceGrant in namespace ${code(namespace)} that lets ${user.kind}s from namespace ${code(own)} use ${kind}s`
     return { cause: opening, suspects: [reference], next: listStep('referencegrants', namespace, purpose) }
   }
   return undefined

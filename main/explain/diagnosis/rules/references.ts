@@ -1,5 +1,6 @@
 import { nearestName } from '../../../api/machinery/nearest-name.ts'
 import { isSystemNamespace } from '../../../api/machinery/system-namespace.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { leavesOf } from '../../objects/field-path.ts'
 import type { ApiObject, ObjectReference } from '../../objects/object.ts'
 import { typeFrom, typeOf, type KindScopes } from '../../objects/relations/object-reader.ts'
@@ -65,11 +66,11 @@ export function missingUses(object: ApiObject, snapshot: Snapshot): MissingUse[]
     const mayBeElsewhere = isRoute(object) || isGatewayApi(object) || object.kind.endsWith('RoleBinding')
     const other = !near && !otherRole && mayBeElsewhere ? namesakeText(kind, name, snapshot) : ''
     const where =
-      other || (namespace && namespace !== object.metadata.namespace) ? ` in namespace ${code(namespace)}` : ''
+      other || (namespace && namespace !== object.metadata.namespace) ? prose` in namespace ${code(namespace)}` : ''
     const finding: Finding = {
       code: 'missing-reference',
       reason: `${kind} not found`,
-      cause: `${titleOf(object)} refers to ${kind} ${code(name)}, which does not exist${where}.${didYouMean(near)}${other}${otherRole}`,
+      cause: prose`${titleOf(object)} refers to ${kind} ${code(name)}, which does not exist${where}.${didYouMean(near)}${other}${otherRole}`,
       suspects: [suspect],
       wanted: near,
       missing: reference,
@@ -116,7 +117,7 @@ function misspelledSelector(object: ApiObject, snapshot: Snapshot): Finding | un
   return {
     code: 'no-matching-pods',
     reason: 'No matching pods',
-    cause: `${titleOf(object)} selects the label ${code(difference.wanted)}, which no pod has.${didYouMean(difference.found)}`,
+    cause: prose`${titleOf(object)} selects the label ${code(difference.wanted)}, which no pod has.${didYouMean(difference.found)}`,
     suspects: suspect && [suspect],
     evidence: evidence('Selector', difference.wanted),
     next: editStep(suspect, object, snapshot, 'Correct the selector'),

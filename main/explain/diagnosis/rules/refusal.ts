@@ -9,6 +9,7 @@ import { revisionHashLabel } from '../../../api/workloads/pod-template.ts'
 import { fieldAt, leavesOf, parsePath, type FieldPath } from '../../objects/field-path.ts'
 import { referenceTo, type ApiObject } from '../../objects/object.ts'
 import { buildCommand } from '../../../text/build-command.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { podOf, templatePathOf } from '../../objects/relations/pod-template.ts'
 import {
   causedBy,
@@ -60,7 +61,7 @@ interface Refused {
 }
 
 /** `why` completes "New pods are rejected". */
-type Advice = Pick<Finding, 'suspects' | 'next' | 'warning' | 'path'> & { readonly why: string }
+type Advice = Pick<Finding, 'suspects' | 'next' | 'warning' | 'path'> & { readonly why: Prose }
 
 const admissionGroup = 'admissionregistration.k8s.io'
 const plurals: Readonly<Record<string, string>> = { PersistentVolumeClaim: 'claims', Job: 'Jobs' }
@@ -101,7 +102,7 @@ export function failedCreate(owner: ApiObject, context: Context): RuleResult {
   const refused = { owner, snapshot, spec: podOf(owner)?.spec, isClaim: refusal.refused === 'PersistentVolumeClaim' }
   const { why, ...advice } = adviceFor(refusal, refused)
   const evidence = failureEvidence({ object: owner, snapshot }, 'admission')
-  return { code: 'pods-refused', reason: 'FailedCreate', cause: `${opening} ${why}`, evidence, ...advice }
+  return { code: 'pods-refused', reason: 'FailedCreate', cause: prose`${opening} ${why}`, evidence, ...advice }
 }
 
 /** Finds a field of the refused pod, in the object that the user edits. */
@@ -112,7 +113,7 @@ function templateField({ owner, snapshot }: Refused, path: FieldPath): Suspect {
   return isCurrent ? fieldOf(workload, within(workload)) : fieldOf(owner, within(owner))
 }
 
-function edit({ owner, snapshot }: Refused, why: string, fix: string, ...suspects: [Suspect, ...Suspect[]]): Advice {
+function edit({ owner, snapshot }: Refused, why: Prose, fix: Prose, ...suspects: [Suspect, ...Suspect[]]): Advice {
   return { why, suspects, next: fixStep(suspects[0], fix, owner, snapshot) }
 }
 
@@ -153,9 +154,10 @@ function denied(refused: Refused, denial: Denial): Advice {
   const { namespace = '' } = owner.metadata
   const admitter = admitterOf(denial, snapshot)
   const kind = `${'policy' in denial && denial.isMutating ? 'Mutating' : 'Validating'}AdmissionPolicy`
-  const by = 'webhook' in denial ? `by admission webhook ${code(denial.webhook)}` : `by ${kind} ${code(denial.policy)}`
+  const by =
+    'webhook' in denial ? prose`by admission webhook ${code(denial.webhook)}` : prose`by ${kind} ${code(denial.policy)}`
   const { message, flaw } = denialIn({ object: owner, snapshot })
-  const why = `${by}${message && `: ${quoted(message)}`}.`
+  const why = prose`${by}${message && prose`: ${quoted(message)}`}.`
   const template = withoutValue(templateField(refused, ['spec']))
   const next = kubectl('describe', owner, `Read the rejection in the ${owner.kind}'s events`)
   if (!admitter) {
@@ -166,7 +168,7 @@ function denied(refused: Refused, denial: Denial): Advice {
   const unbound = paramsOf(admitter, namespace, snapshot).find(({ param }) => param === null)?.binding
   if (unbound && flaw === 'no-params') {
     const [name, scope] = [fieldOf(unbound, 'spec.paramRef.name'), fieldOf(unbound, 'spec.paramRef')]
-    const missing = `${by}, because binding ${code(unbound.metadata.name)} refers to the parameter object ${code(name.value)}, which does not exist.`
+    const missing = prose`${by}, because binding ${code(unbound.metadata.name)} refers to the parameter object ${code(name.value)}, which does not exist.`
     return {
       ...edit(refused, missing, "Correct the binding's `paramRef`, or create the parameter object", name, scope),
       path,
@@ -200,12 +202,12 @@ function adviceFor(refusal: Refusal, refused: Refused): Advice {
     case 'webhook-failed': {
       const webhook = admitterOf(refusal, snapshot)
       const next = webhook ? kubectl('describe', webhook.object, 'Check where the webhook is served') : read
-      const why = `because the API server cannot call admission webhook ${code(refusal.webhook)}.`
+      const why = prose`because the API server cannot call admission webhook ${code(refusal.webhook)}.`
       return { why, suspects: webhook && [suspectOf(webhook)], next }
     }
     case 'other':
       return {
-        why: `by the API server.${lastErrorText(failureEvidence({ object: owner, snapshot }, 'admission')[0]?.text)}`,
+        why: prose`by the API server.${lastErrorText(failureEvidence({ object: owner, snapshot }, 'admission')[0]?.text)}`,
         next: read,
       }
   }
@@ -248,7 +250,7 @@ function overQuota(refused: Refused, name: string, limited: string): Advice {
   const resource = compute?.resource ?? limited
   const inUse = used && used !== '0' ? quantityText(resource, used) : 'none'
   const amounts = hard
-    ? ` The quota limits ${code(limited)} to ${quantityText(resource, hard)} in total, with ${inUse} in use.`
+    ? prose` The quota limits ${code(limited)} to ${quantityText(resource, hard)} in total, with ${inUse} in use.`
     : ''
   const verb = compute?.side === 'limits' ? 'has a limit of' : 'requests'
   const workload = workloadOf(owner, snapshot)
@@ -271,7 +273,7 @@ function overQuota(refused: Refused, name: string, limited: string): Advice {
   if (compute && preset && amountOf(compute.resource, preset.value) > amountOf(compute.resource, hard))
     return edit(
       refused,
-      `because a LimitRange's default exceeds ResourceQuota ${code(name)}. By default, each container ${verb} ${amountText(resource, preset.value)}.${amounts}`,
+      prose`because a LimitRange's default exceeds ResourceQuota ${code(name)}. By default, each container ${verb} ${amountText(resource, preset.value)}.${amounts}`,
       "Lower the LimitRange's default",
       preset,
       limit,
@@ -279,10 +281,11 @@ function overQuota(refused: Refused, name: string, limited: string): Advice {
   const each = isClaim ? 'Each new claim' : 'Each new pod'
   // `demand` is only the largest container's amount.
   const bound = !isClaim && (spec?.containers.length ?? 0) > 1 ? 'at least ' : ''
-  const request = demand?.value && !isShared ? ` ${each} ${verb} ${bound}${amountText(resource, demand.value)}.` : ''
+  const request =
+    demand?.value && !isShared ? prose` ${each} ${verb} ${bound}${amountText(resource, demand.value)}.` : ''
   const demands = demand ? [demand] : count
   return {
-    why: `because they would exceed ResourceQuota ${code(name)}.${amounts}${request}`,
+    why: prose`because they would exceed ResourceQuota ${code(name)}.${amounts}${request}`,
     suspects: demand && !isShared ? [demand, limit] : [limit, ...demands],
     next: {
       purpose: "Compare the namespace's usage with the quota's limits",
@@ -296,12 +299,12 @@ function unsetForQuota(refused: Refused, name: string, resources: readonly strin
   const { side = 'requests', resource = limited } = computeResource(limited) ?? {}
   const quota = refused.snapshot.get('ResourceQuota', name, refused.owner.metadata.namespace)
   const list = proseList(resources.map(code), Infinity)
-  const why = `because ResourceQuota ${code(name)} requires every container to set ${list}.`
+  const why = prose`because ResourceQuota ${code(name)} requires every container to set ${list}.`
   const [range] = refused.snapshot.list('LimitRange', refused.owner.metadata.namespace)
   if (range && refusesOthers(refused, (other) => other.reason === 'quota-unset' && other.quota === name))
     return edit(
       refused,
-      `${why} LimitRange ${code(range.metadata.name)} does not provide such a default.`,
+      prose`${why} LimitRange ${code(range.metadata.name)} does not provide such a default.`,
       'Add the defaults to the LimitRange, or set the values in every container',
       withoutValue(fieldOf(range, 'spec.limits')),
       ...(quota ? [fieldOf(quota, ['spec', 'hard', limited])] : []),
@@ -309,18 +312,19 @@ function unsetForQuota(refused: Refused, name: string, resources: readonly strin
   return edit(
     refused,
     why,
-    `Set ${list} in every container`,
+    prose`Set ${list} in every container`,
     templateField(refused, resourceFields(refused.spec, side, resource)[0]?.path ?? ['spec']),
     ...(quota ? [fieldOf(quota, ['spec', 'hard', limited])] : []),
   )
 }
 
 /** States a LimitRange's rule as a sentence. */
-function boundText({ scope, bound, resource }: LimitViolation, quantity: string): string {
+function boundText({ scope, bound, resource }: LimitViolation, quantity: string): Prose {
   const each = scope === 'PersistentVolumeClaim' ? 'claim' : scope.toLowerCase()
-  if (bound === 'min') return `The LimitRange requires at least ${amountText(resource, quantity)} for each ${each}.`
-  if (bound === 'max') return `The LimitRange allows at most ${amountText(resource, quantity)} for each ${each}.`
-  return `The LimitRange allows each ${each}'s ${resourceText(resource)} limit to be at most ${quantity} times its request.`
+  if (bound === 'min')
+    return prose`The LimitRange requires at least ${amountText(resource, quantity)} for each ${each}.`
+  if (bound === 'max') return prose`The LimitRange allows at most ${amountText(resource, quantity)} for each ${each}.`
+  return prose`The LimitRange allows each ${each}'s ${resourceText(resource)} limit to be at most ${quantity} times its request.`
 }
 
 function outsideLimitRange(refused: Refused, violation: LimitViolation): Advice {
@@ -339,12 +343,12 @@ function outsideLimitRange(refused: Refused, violation: LimitViolation): Advice 
   const fields = resourceFields(spec, side, resource)
   const field = (bound === 'min' ? fields.find(({ quantity }) => quantity) : undefined) ?? fields.at(-1)
   const suspect = isClaim ? claimSize(refused) : templateField(refused, field?.path ?? ['spec'])
-  const setting = `${resourceText(resource)} ${side === 'limits' ? 'limit' : 'request'}`
-  const fix = `Change the ${setting} to a value that the LimitRange allows`
-  if (!strictest) return edit(refused, `because their ${setting} violates a LimitRange.`, fix, suspect)
+  const setting = prose`${resourceText(resource)} ${side === 'limits' ? 'limit' : 'request'}`
+  const fix = prose`Change the ${setting} to a value that the LimitRange allows`
+  if (!strictest) return edit(refused, prose`because their ${setting} violates a LimitRange.`, fix, suspect)
   const { range, quantity, path } = strictest
-  const actual = suspect.value ? ` The template sets ${quantityText(resource, suspect.value)}.` : ''
-  const why = `because their ${setting} violates ${titleOf(range)}. ${boundText(violation, quantity)}${actual}`
+  const actual = suspect.value ? prose` The template sets ${quantityText(resource, suspect.value)}.` : ''
+  const why = prose`because their ${setting} violates ${titleOf(range)}. ${boundText(violation, quantity)}${actual}`
   return edit(refused, why, fix, suspect, fieldOf(range, path))
 }
 
@@ -375,7 +379,7 @@ function insecure(refused: Refused, level: string, checks: readonly string[]): A
   const namespace = snapshot.get('Namespace', owner.metadata.namespace ?? '')
   return edit(
     refused,
-    `because they violate Pod Security level ${code(level)}. They fail the ${checks.length === 1 ? 'check' : 'checks'} ${proseList(checks.map(code), Infinity)}.`,
+    prose`because they violate Pod Security level ${code(level)}. They fail the ${checks.length === 1 ? 'check' : 'checks'} ${proseList(checks.map(code), Infinity)}.`,
     "Change the pod template's settings so that it passes each check",
     templateField(refused, leaf?.path ?? ['spec', 'containers', Math.max(0, index), ...setting]),
     ...(namespace ? [fieldOf(namespace, ['metadata', 'labels', 'pod-security.kubernetes.io/enforce'])] : []),
@@ -395,11 +399,11 @@ function missingObject(refused: Refused, kind: keyof typeof namingFields, name: 
   const names = namesOf(snapshot, kind, namespace)
   if (names.includes(name))
     return {
-      why: `because ${kind} ${code(name)} did not exist when the controller last tried. It exists now, and the controller will try again.`,
+      why: prose`because ${kind} ${code(name)} did not exist when the controller last tried. It exists now, and the controller will try again.`,
       warning: true,
       next: kubectl('describe', owner, `Watch for the next attempt in the ${owner.kind}'s events`),
     }
-  const why = `because ${kind} ${code(name)} does not exist.${suggestionText(name, names)}`
+  const why = prose`because ${kind} ${code(name)} does not exist.${suggestionText(name, names)}`
   const suspect = templateField(refused, ['spec', field])
   const near = nearestName(name, names)
   if (near) return edit(refused, why, correctTypoText(name, near), suspect)
@@ -420,13 +424,13 @@ function aboveDefaultLimit(refused: Refused, requests: FieldPath): Advice | unde
         const hasLimit = fieldAt({ spec }, [...requests.slice(0, -1), 'limits', resource]) !== undefined
         if (hasLimit || amountOf(resource, suspect.value) <= amountOf(resource, limit)) continue
         const why =
-          `because they request ${amountText(resource, suspect.value)}, which is above their limit of ${quantityText(resource, limit)}. ` +
-          `${titleOf(range)} gives this default limit to each container that sets none.`
+          prose`because they request ${amountText(resource, suspect.value)}, which is above their limit of ${quantityText(resource, limit)}. ` +
+          prose`${titleOf(range)} gives this default limit to each container that sets none.`
         const otherEnd = fieldOf(range, ['spec', 'limits', index, 'default', resource])
         return edit(
           refused,
           why,
-          `Set a higher ${resourceText(resource)} limit, or lower the request`,
+          prose`Set a higher ${resourceText(resource)} limit, or lower the request`,
           suspect,
           otherEnd,
         )
@@ -443,12 +447,12 @@ function generatedField(refused: Refused, field: string): Advice | undefined {
   if (!isKind(owner, 'StatefulSet') || isClaim) return undefined
   if (field === 'spec.subdomain') {
     const suspect = fieldOf(owner, 'spec.serviceName')
-    const why = `because the StatefulSet's ${code('serviceName')}, ${code(suspect.value)}, is not a valid DNS label. Each pod uses that name as its subdomain.`
+    const why = prose`because the StatefulSet's ${code('serviceName')}, ${code(suspect.value)}, is not a valid DNS label. Each pod uses that name as its subdomain.`
     return edit(refused, why, 'Correct `serviceName`', suspect)
   }
   const { length } = owner.metadata.name
   if (length <= setNameMax || !['metadata.labels', 'spec.hostname'].includes(field)) return undefined
-  const why = `because the StatefulSet's name is too long, at ${length} characters. Each pod's ${code(revisionHashLabel)} label holds that name plus a hash, and a label's value can have at most 63 characters.`
+  const why = prose`because the StatefulSet's name is too long, at ${length} characters. Each pod's ${code(revisionHashLabel)} label holds that name plus a hash, and a label's value can have at most 63 characters.`
   return edit(refused, why, `Shorten the name to ${setNameMax} characters or fewer`, fieldOf(owner, 'metadata.name'))
 }
 
@@ -459,10 +463,10 @@ function invalidField(refused: Refused, field: string): Advice {
   if (defaulted) return defaulted
   const suspect = isClaim ? fieldOf(owner, ['spec', 'volumeClaimTemplates', 0, ...path]) : templateField(refused, path)
   if (path.at(-3) !== 'volumeMounts' || path.at(-1) !== 'name' || !suspect.value)
-    return edit(refused, `because their field ${code(field)} is invalid.`, 'Correct that field', suspect)
+    return edit(refused, prose`because their field ${code(field)} is invalid.`, 'Correct that field', suspect)
   const claims = isKind(owner, 'StatefulSet') ? (owner.spec?.volumeClaimTemplates ?? []) : []
   const names = [...(spec?.volumes ?? []).map(({ name }) => name), ...claims.map(({ metadata }) => metadata.name)]
-  const why = `because they mount volume ${code(suspect.value)}, which the template does not define.`
+  const why = prose`because they mount volume ${code(suspect.value)}, which the template does not define.`
   return edit(
     refused,
     why + alternativesText(suspect.value, names, 'volume'),

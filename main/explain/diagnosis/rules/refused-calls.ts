@@ -1,5 +1,6 @@
 /** A container's refusals in a finding: as its cause if the failure followed from one, and else as evidence. */
 import type { RecordedRefusal, Refusal } from '../../../api/machinery/refusal.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { evidence, type Evidence, type Finding } from '../diagnosis.ts'
 import { judgeRefusal, refusedText, verdictText } from '../judges/refusal/judge.ts'
 import type { PodContainer } from './container-subject.ts'
@@ -8,7 +9,7 @@ const shownMax = 2
 
 /** Explains a failure by a refused system call. `opening` is a sentence that says what fails. */
 export function causedByRefusal(
-  opening: string,
+  opening: Prose,
   refusal: Refusal,
   subject: PodContainer,
 ): Pick<Finding, 'cause' | 'suspects' | 'next' | 'isSymptom' | 'refusal' | 'checked'> {
@@ -16,7 +17,7 @@ export function causedByRefusal(
   const { suspects, fix, checked } = verdict
   const { name, namespace = '' } = subject.object.metadata
   return {
-    cause: `${opening} ${verdictText(refusal, verdict, 'It')}`,
+    cause: prose`${opening} ${verdictText(refusal, verdict, 'It')}`,
     suspects: suspects.length > 0 ? suspects : undefined,
     isSymptom: suspects.length === 0,
     ...(checked && { checked }),
@@ -30,6 +31,6 @@ export function refusalEvidence(refusals: readonly RecordedRefusal[] = []): Evid
     .filter(({ origin, endedRun }) => origin === 'command' && !endedRun)
     .slice(-shownMax)
     .flatMap((each) =>
-      evidence('Refused earlier, maybe harmless', `${each.program} ${refusedText(each)}`.replaceAll('`', '')),
+      evidence('Refused earlier, maybe harmless', prose`${each.program} ${refusedText(each)}`.replaceAll('`', '')),
     )
 }

@@ -1,6 +1,7 @@
 import type { RefusedWrite } from '../../../../preload/contract/evidence.ts'
 import { code, evidence, listStep, type Diagnosis } from '../diagnosis.ts'
 import { clockText } from '../../../text/time.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { keyOf } from '../../objects/object.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { titleOf } from '../wording.ts'
@@ -25,7 +26,7 @@ export function diagnoseRefusedWrite(write: RefusedWrite, snapshot: Snapshot): D
     reason: 'Write refused',
     warning: true,
     denial: `write of ${keyOf(object)}`,
-    cause: `${titleOf(origin)} was not ${stored ? 'changed' : 'created'}, because the API server rejected the request from ${code(program)}: ${quoted(why)}.`,
+    cause: prose`${titleOf(origin)} was not ${stored ? 'changed' : 'created'}, because the API server rejected the request from ${code(program)}: ${quoted(why)}.`,
     evidence: evidence(`Response to ${user} at ${clockText(time)}`, error),
     next: listStep(
       kind.toLowerCase(),

@@ -4,6 +4,7 @@ import type { PodAffinityTerm } from '../../../api/generated/types.ts'
 import { matchesSelector, selectorOf } from '../../../api/machinery/labels.ts'
 import { isPodTerminal } from '../../../api/machinery/pod.ts'
 import { podRequests } from '../../../api/machinery/pod-resources.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { groupBy } from '../../objects/group-by.ts'
 import { referenceTo } from '../../objects/object.ts'
 import { code, eventEvidence, type Evidence } from '../diagnosis.ts'
@@ -85,8 +86,8 @@ export function preemptedBy(pod: Pod, resource: string, snapshot: Snapshot): Riv
       podRequests(rival)[resource] && podField(rival, largestField(rival.spec, 'requests', resource), snapshot)
     return {
       isConflict: true,
-      why: `${titleOf(workload)} has a higher priority and leaves too little ${resourceText(resource)}`,
-      more: ` The scheduler evicted (preempted) pods of ${code(name)} to make room for it. PriorityClass ${code(className)} gives ${code(workload.metadata.name)} priority ${theirs}, while this pod has priority ${ours}.`,
+      why: prose`${titleOf(workload)} has a higher priority and leaves too little ${resourceText(resource)}`,
+      more: prose` The scheduler evicted (preempted) pods of ${code(name)} to make room for it. PriorityClass ${code(className)} gives ${code(workload.metadata.name)} priority ${theirs}, while this pod has priority ${ours}.`,
       suspects: present<Suspect>(
         priority,
         requests || undefined,
@@ -99,7 +100,7 @@ export function preemptedBy(pod: Pod, resource: string, snapshot: Snapshot): Riv
       facts: eventEvidence(event),
       next: fixStep(
         priority,
-        `Lower the priority, requests or replicas of ${titleOf(workload)}, or add a node`,
+        prose`Lower the priority, requests or replicas of ${titleOf(workload)}, or add a node`,
         rival,
         snapshot,
       ),
@@ -114,7 +115,7 @@ function between(
   own: Suspect,
   rival: Pod,
   theirs: Suspect,
-  why: string,
+  why: Prose,
   fix: string,
   snapshot: Snapshot,
 ): Rivalry {
@@ -145,7 +146,7 @@ export function hostPortTaken(pod: Pod, node: string | undefined, snapshot: Snap
     )
     if (!rival) continue
     const field = (each: Pod): Suspect => podField(each, hostPortField(each.spec, Number.parseInt(port)), snapshot)
-    const why = `${titleOf(workloadOf(rival, snapshot))} already uses host port ${code(port)} on node ${code(rival.spec?.nodeName)}`
+    const why = prose`${titleOf(workloadOf(rival, snapshot))} already uses host port ${code(port)} on node ${code(rival.spec?.nodeName)}`
     return between(
       pod,
       field(pod),
@@ -191,7 +192,7 @@ export function repelledBy(pod: Pod, node: string | undefined, snapshot: Snapsho
     const key = Object.keys(term.labelSelector?.matchLabels ?? {})[0] ?? term.labelSelector?.matchExpressions?.[0]?.key
     const label = podField(pod, ['metadata', 'labels', ...present(key)], snapshot)
     const rule = withoutValue(podField(rival, 'spec.affinity.podAntiAffinity', snapshot))
-    const why = `the anti-affinity of ${titleOf(workloadOf(rival, snapshot))} keeps the pod off node ${code(barredBy(term))}`
+    const why = prose`the anti-affinity of ${titleOf(workloadOf(rival, snapshot))} keeps the pod off node ${code(barredBy(term))}`
     return between(
       pod,
       label,

@@ -2,6 +2,7 @@
 import { jsonEqual } from '../../../api/machinery/equality.ts'
 import { isPodActive } from '../../../api/machinery/pod.ts'
 import { maxUnavailableOf } from '../../../api/workloads/deployment/replicas.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { perObject } from '../../objects/memo.ts'
 import { code, type Finding } from '../diagnosis.ts'
 import { nodeChoice, type Unfit } from '../judges/pending.ts'
@@ -15,7 +16,7 @@ type Pod = Stored<'Pod'>
 
 export interface Deadlock extends Required<Pick<Finding, 'suspects' | 'next'>> {
   /** A sentence, which starts with a space. */
-  readonly more: string
+  readonly more: Prose
 }
 
 /** Lists a ReplicaSet's scheduled pods. The result is cached, because every pending replica asks for it. */
@@ -35,7 +36,7 @@ export function rolloutDeadlock(pod: Pod, holds: (old: Pod) => boolean, snapshot
   if (!sets.some(({ isOwn, placed: [old] }) => !isOwn && old && holds(old))) return undefined
   const suspect = fieldOf(workload, 'spec.strategy.rollingUpdate.maxUnavailable')
   return {
-    more: ` The rolling update of ${titleOf(workload)} does not stop an old pod until a new pod is available, because ${code('maxUnavailable')} works out to 0 pods.`,
+    more: prose` The rolling update of ${titleOf(workload)} does not stop an old pod until a new pod is available, because ${code('maxUnavailable')} works out to 0 pods.`,
     suspects: [suspect],
     next: fixStep(suspect, 'Set `maxUnavailable` to 1, or use the `Recreate` strategy', pod, snapshot),
   }

@@ -2,6 +2,7 @@
 import type { LabelSelector } from '../../../api/generated/types.ts'
 import { nearestName } from '../../../api/machinery/nearest-name.ts'
 import { proseList } from '../../../api/machinery/prose-list.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { type ApiObject, gatewayGroup } from '../../objects/object.ts'
 import { code, labelText, type Finding } from '../diagnosis.ts'
 import { present } from '../present.ts'
@@ -64,7 +65,7 @@ function noListener({
   if (isName) {
     const near = nearestName(sectionName, names)
     return {
-      cause: `the Gateway has no listener named ${code(sectionName)}.${alternativesText(sectionName, names, 'listener')}`,
+      cause: prose`the Gateway has no listener named ${code(sectionName)}.${alternativesText(sectionName, names, 'listener')}`,
       suspects,
       next: fixStep(
         suspect,
@@ -76,7 +77,7 @@ function noListener({
   }
   const ports = proseList([...new Set((section ? [section] : listeners).map((each) => code(each.port)))])
   return {
-    cause: `the route asks for port ${code(port)}. ${section ? `Listener ${code(section.name)}` : 'The Gateway'} listens only on ${ports}.`,
+    cause: prose`the route asks for port ${code(port)}. ${section ? prose`Listener ${code(section.name)}` : 'The Gateway'} listens only on ${ports}.`,
     suspects,
     next: fixStep(suspect, "Set the route's `port` to a listener's port", route, snapshot),
   }
@@ -104,8 +105,8 @@ function notAllowed({ route, gateway, listeners, named, snapshot }: Attachment):
   const listener =
     suitable.find((each) => each.allowedRoutes?.namespaces?.from === 'Selector') ?? suitable[0] ?? named[0]
   if (!listener) return undefined
-  const title = `listener ${code(listener.name)}`
-  const blame = (cause: string, field: readonly string[], fix: string, other?: ApiObject): Explanation => {
+  const title = prose`listener ${code(listener.name)}`
+  const blame = (cause: Prose, field: readonly string[], fix: Prose, other?: ApiObject): Explanation => {
     const suspect = fieldOf(gateway, ['spec', 'listeners', listeners.indexOf(listener), ...field])
     return {
       cause,
@@ -115,32 +116,32 @@ function notAllowed({ route, gateway, listeners, named, snapshot }: Attachment):
   }
   if (!speaks(listener, route))
     return blame(
-      `${title} uses protocol ${code(listener.protocol)}, which does not support ${route.kind}s.`,
+      prose`${title} uses protocol ${code(listener.protocol)}, which does not support ${route.kind}s.`,
       ['protocol'],
-      `Give the Gateway a listener with protocol ${code(routeProtocols[route.kind]?.[0])}`,
+      prose`Give the Gateway a listener with protocol ${code(routeProtocols[route.kind]?.[0])}`,
     )
   if (suitable.length === 0)
     return blame(
-      `${title} allows only other kinds of routes.`,
+      prose`${title} allows only other kinds of routes.`,
       ['allowedRoutes', 'kinds'],
-      `Add ${code(route.kind)} to the listener's ${code('allowedRoutes.kinds')}`,
+      prose`Add ${code(route.kind)} to the listener's ${code('allowedRoutes.kinds')}`,
     )
   const { namespace = '' } = route.metadata
   const { from = 'Same', selector } = listener.allowedRoutes?.namespaces ?? {}
   if (from === 'Selector') {
     const wanted = selector?.matchExpressions?.length ? '' : labelText(selector?.matchLabels)
     return blame(
-      `${title} allows only routes from namespaces ${wanted ? `with the label ${code(wanted)}` : 'that its selector matches'}. Namespace ${code(namespace)} does not match.`,
+      prose`${title} allows only routes from namespaces ${wanted ? prose`with the label ${code(wanted)}` : 'that its selector matches'}. Namespace ${code(namespace)} does not match.`,
       ['allowedRoutes', 'namespaces', 'selector'],
-      `Make the selector match namespace ${code(namespace)}, or label that namespace`,
+      prose`Make the selector match namespace ${code(namespace)}, or label that namespace`,
       snapshot.get('Namespace', namespace),
     )
   }
   if (from !== 'Same' || namespace === gateway.metadata.namespace) return undefined
   return blame(
-    `${title} allows only routes from its own namespace, ${code(gateway.metadata.namespace)}. The route is in namespace ${code(namespace)}.`,
+    prose`${title} allows only routes from its own namespace, ${code(gateway.metadata.namespace)}. The route is in namespace ${code(namespace)}.`,
     ['allowedRoutes', 'namespaces', 'from'],
-    `To allow routes from namespace ${code(namespace)}, set the listener's ${code('allowedRoutes.namespaces.from')} to ${code('Selector')} or ${code('All')}`,
+    prose`To allow routes from namespace ${code(namespace)}, set the listener's ${code('allowedRoutes.namespaces.from')} to ${code('Selector')} or ${code('All')}`,
   )
 }
 
@@ -150,11 +151,12 @@ function otherHostname({ route, gateway, listeners, named, snapshot }: Attachmen
   if (!serving[0] || hostnames.length === 0) return undefined
   const served = [...new Set(serving.map(({ hostname }) => hostname))]
   const apex = hostnames.find((each) => served.includes(`*.${each}`))
-  const wildcard = apex ? ` A wildcard does not match ${code(apex)} itself.` : ''
-  const subject = serving.length === 1 ? `listener ${code(serving[0].name)} serves` : "the Gateway's listeners serve"
+  const wildcard = apex ? prose` A wildcard does not match ${code(apex)} itself.` : ''
+  const subject =
+    serving.length === 1 ? prose`listener ${code(serving[0].name)} serves` : "the Gateway's listeners serve"
   const suspect = fieldOf(route, 'spec.hostnames')
   return {
-    cause: `their hostnames do not match. The route is for ${proseList(hostnames.map(code))}, but ${subject} only ${proseList(served.map(code))}.${wildcard}`,
+    cause: prose`their hostnames do not match. The route is for ${proseList(hostnames.map(code))}, but ${subject} only ${proseList(served.map(code))}.${wildcard}`,
     suspects: [suspect, fieldOf(gateway, ['spec', 'listeners', listeners.indexOf(serving[0]), 'hostname'])],
     next: fixStep(
       suspect,
@@ -195,5 +197,7 @@ export function refusedByParent(
   const { listeners = [] } = gateway.spec as { listeners?: readonly Listener[] }
   const named = listeners.filter(({ name, port }) => (sectionName ?? name) === name && (wanted ?? port) === port)
   const found = explain({ route, parent, index, gateway, listeners, named, snapshot })
-  return found && { ...found, cause: `${titleOf(gateway)} does not accept ${titleOf(route)}, because ${found.cause}` }
+  return (
+    found && { ...found, cause: prose`${titleOf(gateway)} does not accept ${titleOf(route)}, because ${found.cause}` }
+  )
 }

@@ -1,3 +1,4 @@
+import { prose } from '../../../text/marked-text.ts'
 import { type ApiObject, gatewayGroup } from '../../objects/object.ts'
 import {
   causedBy,
@@ -38,7 +39,7 @@ export function diagnoseRefusal(route: ApiObject, { snapshot }: Context): RuleRe
   return {
     code: refusal.notSimulated ? 'not-simulated' : 'rule-refused',
     reason: refusal.notSimulated ? 'Not simulated' : 'Rule refused',
-    cause: `The proxy fails the requests that match a rule of ${titleOf(route)}: ${refusal.reason}.`,
+    cause: prose`The proxy fails the requests that match a rule of ${titleOf(route)}: ${refusal.reason}.`,
     evidence: evidence(`Route table of ${refusal.proxy}`, refusal.reason),
     next: kubectl('describe', route, `Read the ${route.kind}'s status and events`),
   }
@@ -55,8 +56,8 @@ export function diagnoseRoute(route: ApiObject, context: Context): RuleResult {
     if (port) return { ...port, evidence: conditionEvidence(failing) }
     const opening =
       failing.type === 'Accepted'
-        ? `Gateway ${code(parentRef.name)} does not accept ${titleOf(route)}`
-        : `${titleOf(route)} has a reference that its controller cannot use`
+        ? prose`Gateway ${code(parentRef.name)} does not accept ${titleOf(route)}`
+        : prose`${titleOf(route)} has a reference that its controller cannot use`
     return {
       ...reportedBy(failing, `Not ${failing.type}`),
       cause: opening + reportText(failing),
@@ -116,7 +117,7 @@ function missingPort(route: ApiObject, { snapshot }: Context): Omit<Finding, 'ev
       return {
         code: 'missing-reference',
         reason: 'Port not found',
-        cause: `${titleOf(route)} routes to ${titleOf(service)}, which has no TCP port ${code(port)}.`,
+        cause: prose`${titleOf(route)} routes to ${titleOf(service)}, which has no TCP port ${code(port)}.`,
         suspects: present(
           fieldOf(route, ['spec', 'rules', ruleAt, 'backendRefs', refAt, 'port']),
           gap.index >= 0 && fieldOf(service, ['spec', 'ports', gap.index, gap.field]),
@@ -147,15 +148,15 @@ function unattached(route: ApiObject, context: Context): RuleResult {
       return {
         code: 'missing-reference',
         reason: 'Gateway not found',
-        cause: `${titleOf(route)} refers to Gateway ${code(name)}, which does not exist in namespace ${code(namespace)}.`,
+        cause: prose`${titleOf(route)} refers to Gateway ${code(name)}, which does not exist in namespace ${code(namespace)}.`,
         evidence: evidence('spec.parentRefs', `${namespace}/${name}`),
         next: listStep('gateways', '', "Compare the reference with the Gateways' names and namespaces", { '-A': true }),
         ...(home && {
-          cause: `${titleOf(route)} looks for Gateway ${code(name)} in namespace ${code(namespace)}, but that Gateway is in ${code(home)}.`,
+          cause: prose`${titleOf(route)} looks for Gateway ${code(name)} in namespace ${code(namespace)}, but that Gateway is in ${code(home)}.`,
           suspects: [suspect],
           next: fixStep(
             suspect,
-            `Set ${code('namespace')} to ${code(home)} in the route's ${code('parentRefs')}`,
+            prose`Set ${code('namespace')} to ${code(home)} in the route's ${code('parentRefs')}`,
             route,
             context.snapshot,
           ),

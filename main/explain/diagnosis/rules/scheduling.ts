@@ -1,5 +1,6 @@
 import { nearestName } from '../../../api/machinery/nearest-name.ts'
 import { schedulingFailure } from '../../../api/machinery/pod.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { referenceTo, sameReference } from '../../objects/object.ts'
 import { causedByComponent } from '../component-cause.ts'
 import {
@@ -38,7 +39,7 @@ export function diagnoseScheduling(pod: Pod, context: Context): RuleResult {
       code: 'not-scheduled',
       reason: 'SchedulingGated',
       warning: true,
-      cause: `The scheduler ignores the pod until scheduling gate ${code(gate.name)} is removed.`,
+      cause: prose`The scheduler ignores the pod until scheduling gate ${code(gate.name)} is removed.`,
       suspects: [fieldOf(pod, 'spec.schedulingGates[0].name')],
       evidence: evidence('spec.schedulingGates', gate.name),
       next,
@@ -91,7 +92,7 @@ function unanswered(pod: Pod, schedulerName: string, context: Context): RuleResu
     ...(isUnbuilt && { warning: true }),
     code: 'not-scheduled',
     reason: 'Not scheduled',
-    cause: `No scheduler named ${code(schedulerName)} has assigned the pod to a node, or reported why it cannot.${suggestionText(schedulerName, known)}`,
+    cause: prose`No scheduler named ${code(schedulerName)} has assigned the pod to a node, or reported why it cannot.${suggestionText(schedulerName, known)}`,
     suspects: isDefault ? undefined : [suspect],
     checked: isDefault
       ? present('the pod has no scheduling gate', lease && "the scheduler's Lease shows no problem")

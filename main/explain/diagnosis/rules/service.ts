@@ -1,6 +1,7 @@
 import type { PodTemplateSpec } from '../../../api/generated/types.ts'
 import { hasSelector } from '../../../api/kinds/discovery/service-endpoints.ts'
 import { selectorFromSet } from '../../../api/machinery/labels.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { memo } from '../../objects/memo.ts'
 import type { ApiObject } from '../../objects/object.ts'
 import { selectsPodsOf } from '../../objects/relations/future-pods.ts'
@@ -74,14 +75,14 @@ function withoutAddress(service: Service, snapshot: Snapshot): RuleResult {
   }
 }
 
-function addressText(service: Service, event: Stored<'Event'> | undefined): string {
+function addressText(service: Service, event: Stored<'Event'> | undefined): Prose {
   const title = titleOf(service)
   const className = service.spec?.loadBalancerClass
   if (event?.type === 'Warning')
-    return `${title} has no external address, and its controller reports an error${reportText(event)}`
+    return prose`${title} has no external address, and its controller reports an error${reportText(event)}`
   if (className)
-    return `No controller for load balancer class ${code(className)} has given ${title} an external address.`
-  return `No cloud provider or load balancer controller has given ${title} an external address.`
+    return prose`No controller for load balancer class ${code(className)} has given ${title} an external address.`
+  return prose`No cloud provider or load balancer controller has given ${title} an external address.`
 }
 
 /** Blames a stopped kube-proxy for a Service that was created later. The rules of older Services stay in place. */
@@ -140,7 +141,7 @@ function noPods(service: Service, context: Context): RuleResult {
       reason: 'Scaled to zero',
       warning: true,
       denial: `${namespace}/${idle.kind}/${idle.metadata.name} scaled to zero`,
-      cause: `${titleOf(service)} has no endpoints, because ${titleOf(idle)} is scaled to zero.`,
+      cause: prose`${titleOf(service)} has no endpoints, because ${titleOf(idle)} is scaled to zero.`,
       suspects: [fieldOf(idle, 'spec.replicas')],
       evidence: evidence(`spec.replicas of the ${idle.kind}`, 0),
       next: kubectl('scale', idle, `Scale the ${idle.kind} to one replica`, { '--replicas=': 1 }),
@@ -168,17 +169,17 @@ function noPods(service: Service, context: Context): RuleResult {
   const isOnlyMiss = nearest?.differences.length === 1
   const isTypo = isOnlyMiss && (difference?.typo !== undefined || difference?.found === `${label}=${selector[key]}`)
   const owner = nearest && titleOf(workloadOf(nearest.object, snapshot))
-  let hint = ''
-  if (isTypo) hint = ` ${owner} has the similar label ${code(difference?.found)}.`
+  let hint: Prose = ''
+  if (isTypo) hint = prose` ${owner} has the similar label ${code(difference?.found)}.`
   else if (isOnlyMiss && Object.keys(selector).length > 1)
-    hint = ` ${owner} has all of these labels except ${code(difference?.wanted)}.`
+    hint = prose` ${owner} has all of these labels except ${code(difference?.wanted)}.`
   return {
     code: 'no-matching-pods',
     reason: 'No matching pods',
     ...(design && { warning: true }),
     cause:
-      `${titleOf(service)} has no endpoints, because its selector ${code(labelText(selector))} ` +
-      `matches no pod in namespace ${code(namespace)}.${hint}`,
+      prose`${titleOf(service)} has no endpoints, because its selector ${code(labelText(selector))} ` +
+      prose`matches no pod in namespace ${code(namespace)}.${hint}`,
     suspects: present(
       fieldOf(service, ['spec', 'selector', key]),
       isTypo && label !== undefined && podField(nearest.object, ['metadata', 'labels', label], snapshot),

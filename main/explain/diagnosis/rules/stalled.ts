@@ -1,4 +1,5 @@
 /** What stays unhealthy is listed, even if no rule knows why. */
+import { prose } from '../../../text/marked-text.ts'
 import { code, condition, conditionEvidence, evidence, kubectl, type Finding } from '../diagnosis.ts'
 import { fieldAt } from '../../objects/field-path.ts'
 import { conditionsOf } from '../../objects/health.ts'
@@ -30,7 +31,7 @@ export function stalledPod(pod: Stored<'Pod'>, snapshot: Snapshot): Finding | un
       code: 'stalled',
       reason: 'Not ready',
       warning: !error || !!condition(pod, 'PodReadyToStartContainers', 'True'),
-      cause: `The pod is still not ready after more than ${stalledSeconds} seconds.${lastErrorText(error)}`,
+      cause: prose`The pod is still not ready after more than ${stalledSeconds} seconds.${lastErrorText(error)}`,
       checked: ['no container has crashed', 'no image, volume or sandbox is known to fail'],
       evidence: [...evidence('Phase', pod.status?.phase ?? 'Pending'), ...conditionEvidence(ready)],
       next: kubectl('describe', pod, "Read the pod's conditions and events"),
@@ -47,7 +48,7 @@ function hungHook(pod: Stored<'Pod'>, snapshot: Snapshot): Finding | undefined {
     code: 'stalled',
     reason: 'Not ready',
     warning: true,
-    cause: `The ${code('postStart')} hook of container ${code(name)} has not finished. Until the hook finishes, the container does not count as running.`,
+    cause: prose`The ${code('postStart')} hook of container ${code(name)} has not finished. Until the hook finishes, the container does not count as running.`,
     suspects: [suspect],
     evidence: conditionEvidence(condition(pod, 'Ready', 'False')),
     next: fixStep(suspect, 'Change the `postStart` hook so that it finishes', pod, snapshot),
@@ -90,7 +91,7 @@ export function stalledWorkload(
   return {
     code: 'replicas-missing',
     reason: 'Replicas missing',
-    cause: `${titleOf(workloadOf(workload, snapshot))} ${shortfall}.${lastErrorText(lastWarning(workload, snapshot))}`,
+    cause: prose`${titleOf(workloadOf(workload, snapshot))} ${shortfall}.${lastErrorText(lastWarning(workload, snapshot))}`,
     checked: [`none of the ${workload.kind}'s pods has a known problem`, 'no new pod is known to be rejected'],
     evidence: evidence('Pods', snapshot.podsOfWorkload(workload).length),
     next: kubectl('describe', workload, `Read the ${workload.kind}'s conditions and events`),

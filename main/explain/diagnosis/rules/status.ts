@@ -26,6 +26,7 @@ import { backendCause, backendParts, brokenReference, serviceAt } from './backen
 import { lastErrorText } from './last-error.ts'
 import { backendErrorIn, innermostError, lacksScaleIn, metricErrorIn } from './failure-messages.ts'
 import { isPodActive } from '../../../api/machinery/pod.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { overlappingBudget } from './budgets.ts'
 
 /** A new object is expected to be unready for this long. */
@@ -53,7 +54,7 @@ export function diagnoseStatus(object: ApiObject, { snapshot }: Context): RuleRe
     const shown = failing ?? condition(object, 'Failed', 'True')
     return {
       ...reportedBy(shown, 'Failed'),
-      cause: `${titleOf(object)} reports a failure: ${code(sentence.slice(0, sentenceLengthMax))}.`,
+      cause: prose`${titleOf(object)} reports a failure: ${code(sentence.slice(0, sentenceLengthMax))}.`,
       evidence: shown ? conditionEvidence(shown) : evidence('Status', sentence),
       next: next(),
     }
@@ -62,7 +63,7 @@ export function diagnoseStatus(object: ApiObject, { snapshot }: Context): RuleRe
   return {
     ...reportedBy(failing, `Not ${failing.type}`),
     warning: true,
-    cause: `The controller of ${titleOf(object)} reports ${code(`${failing.type}=False`)}${reportText(failing)}`,
+    cause: prose`The controller of ${titleOf(object)} reports ${code(`${failing.type}=False`)}${reportText(failing)}`,
     evidence: conditionEvidence(failing),
     next: next(),
   }
@@ -106,12 +107,12 @@ export function diagnoseAutoscaler(autoscaler: ApiObject, context: Context): Rul
   const areNew = pods.length > 0 && pods.every(({ metadata }) => isRecent(metadata.creationTimestamp))
   if (group && (areNew || isRecent(failing.lastTransitionTime))) return undefined
   const why = group
-    ? `, because it cannot read the metrics that it needs.${lastErrorText(metricErrorIn(failing.message))}`
+    ? prose`, because it cannot read the metrics that it needs.${lastErrorText(metricErrorIn(failing.message))}`
     : reportText(failing)
   return {
     ...reported,
     warning: !unable,
-    cause: `${titleOf(autoscaler)} does not scale ${kind} ${code(name)}${why}`,
+    cause: prose`${titleOf(autoscaler)} does not scale ${kind} ${code(name)}${why}`,
     next: kubectl('describe', autoscaler, "Read the autoscaler's conditions and events"),
   }
 }
@@ -130,7 +131,7 @@ function uncountedBudget(budget: ApiObject, { snapshot }: Context): RuleResult {
     code: 'disruption-budget',
     reason: 'SyncFailed',
     warning: true,
-    cause: `${titleOf(budget)} allows no evictions, because its controller cannot work out how many pods to expect.${lastErrorText(failed.message)}`,
+    cause: prose`${titleOf(budget)} allows no evictions, because its controller cannot work out how many pods to expect.${lastErrorText(failed.message)}`,
     evidence: conditionEvidence(failed),
     next: kubectl('describe', budget, "Read the budget's conditions and events"),
     ...(lacksScaleIn(failed.message) && {
@@ -153,7 +154,7 @@ export function diagnoseBudget(budget: ApiObject, context: Context): RuleResult 
     code: 'disruption-budget',
     reason: 'InsufficientPods',
     warning: true,
-    cause: `${titleOf(budget)} ${shortfall}, so a drain cannot evict its pods.`,
+    cause: prose`${titleOf(budget)} ${shortfall}, so a drain cannot evict its pods.`,
     evidence: [
       ...evidence('status.desiredHealthy', desiredHealthy),
       ...evidence('status.currentHealthy', currentHealthy),
@@ -167,9 +168,9 @@ export function diagnoseApiService(apiService: ApiObject, context: Context): Rul
   const unavailable = condition(apiService, 'Available', 'False')
   if (!unavailable) return undefined
   const service = serviceAt(apiService, ['spec', 'service'], snapshot)
-  const opening = `API ${code(apiService.metadata.name)} is not available`
+  const opening = prose`API ${code(apiService.metadata.name)} is not available`
   const isStarting = snapshot.secondsSince(unavailable.lastTransitionTime) < serverStartSeconds
-  const effect = `${opening}.`
+  const effect = prose`${opening}.`
   const inherited = isStarting
     ? causedBy(context, [service], effect)
     : service && backendCause(service, effect, context)
@@ -179,9 +180,9 @@ export function diagnoseApiService(apiService: ApiObject, context: Context): Rul
     path: backendParts(service, snapshot),
     evidence: conditionEvidence(unavailable),
   }
-  const edit = (why: string, suspects: readonly Suspect[], fix: string, more = ''): RuleResult => ({
+  const edit = (why: Prose, suspects: readonly Suspect[], fix: string, more: Prose = ''): RuleResult => ({
     ...common,
-    cause: `${opening}, because ${why}.${more}`,
+    cause: prose`${opening}, because ${why}.${more}`,
     suspects,
     next: kubectl('edit', apiService, fix),
   })
@@ -200,8 +201,8 @@ export function diagnoseApiService(apiService: ApiObject, context: Context): Rul
   return {
     ...common,
     cause: service
-      ? `${opening}, because Service ${code(service.metadata.name)} does not answer.${error}`
-      : `${opening}${reportText(unavailable)}`,
+      ? prose`${opening}, because Service ${code(service.metadata.name)} does not answer.${error}`
+      : prose`${opening}${reportText(unavailable)}`,
     checked: service && ['the Service exists and has the right port', "the Service's pods have no known problem"],
     next: kubectl('describe', apiService, "Read the APIService's conditions"),
   }

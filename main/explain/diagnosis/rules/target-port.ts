@@ -3,6 +3,7 @@ import type { ContainerPort, ServicePort } from '../../../api/generated/types.ts
 import { isNear } from '../../../api/machinery/nearest-name.ts'
 import { targetPortOf } from '../../../api/machinery/pod.ts'
 import { proseList } from '../../../api/machinery/prose-list.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { code, evidence, kubectl, type Finding } from '../diagnosis.ts'
 import { isSelected, lacksPort } from '../judges/connection.ts'
 import { isPlaceholderPort, runsPlaceholder } from '../placeholders.ts'
@@ -77,12 +78,12 @@ function mismatchText(
   target: string | number,
   similar: string | undefined,
   snapshot: Snapshot,
-): string {
-  if (typeof target === 'string') return `have no port with that name.${didYouMean(similar)}`
+): Prose {
+  if (typeof target === 'string') return prose`have no port with that name.${didYouMean(similar)}`
   const likely = likelyPorts(pod).map(code)
-  const ports = `${likely.length === 1 ? 'port' : 'ports'} ${proseList(likely, Infinity)}`
-  if (!isPlaceholderPort(pod, target, snapshot)) return `appear to listen on ${ports}.`
-  return `declare ${ports}. They run a placeholder, which cannot show where the real application listens.`
+  const ports = prose`${likely.length === 1 ? 'port' : 'ports'} ${proseList(likely, Infinity)}`
+  if (!isPlaceholderPort(pod, target, snapshot)) return prose`appear to listen on ${ports}.`
+  return prose`declare ${ports}. They run a placeholder, which cannot show where the real application listens.`
 }
 
 /** Lists a pod's container ports, each with the path of its field. */
@@ -133,7 +134,7 @@ function mismatchFinding(service: Service, servicePort: ServicePort, pod: Stored
     // Only a warning, because a process may listen on a port that its container does not declare.
     // A chart's Service may also list a port that is switched off, beside those that work.
     warning: isNumber || (!similarPort && portIndex > 0),
-    cause: `${titleOf(service)} sends traffic to target port ${code(target)}, but its pods ${mismatchText(pod, target, similarPort?.name, snapshot)}`,
+    cause: prose`${titleOf(service)} sends traffic to target port ${code(target)}, but its pods ${mismatchText(pod, target, similarPort?.name, snapshot)}`,
     evidence: mismatchEvidence(pod, servicePort),
     ...mismatchAdvice(service, isNumber && isPlaceholderPort(pod, target, snapshot)),
   }

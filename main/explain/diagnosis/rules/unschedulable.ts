@@ -2,6 +2,7 @@ import { objectFilters } from '../../../api/machinery/node-fit.ts'
 import { matchesNodeSelector, matchesRequiredNodeAffinity } from '../../../api/machinery/node-selector.ts'
 import { podRequests } from '../../../api/machinery/pod-resources.ts'
 import { proseList } from '../../../api/machinery/prose-list.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import type { FieldPath } from '../../objects/field-path.ts'
 import { dependenciesOf } from '../../objects/relations/references.ts'
 import { causedBy, code, evidence, kubectl, labelText, listStep, type Context, type RuleResult } from '../diagnosis.ts'
@@ -67,14 +68,15 @@ export function unschedulable(pod: Pod, context: Context): RuleResult {
     obstacleOf(pod, first, unfit.node, snapshot)
   const { why, more = '', node, facts = [], ...advice } = obstacle
   const others = unfit.obstacles.filter((each) => each !== first).map(ruleText)
-  const also = others.length > 0 ? ` Node ${code(unfit.node)} is also ruled out by ${proseList(others, Infinity)}.` : ''
+  const also =
+    others.length > 0 ? prose` Node ${code(unfit.node)} is also ruled out by ${proseList(others, Infinity)}.` : ''
   const isShort = rejections.some(({ filter }) => filter === 'NodeResourcesFit')
   const requests = (pod.spec?.containers ?? []).map(({ resources }) => labelText(resources?.requests)).filter(Boolean)
   return (
     causedBy(context, [node], 'The pod does not fit on any other node.') ?? {
       code: 'unschedulable',
       reason: 'Unschedulable',
-      cause: `No node fits the pod${why && `, because ${why}`}.${more}${also}`,
+      cause: prose`No node fits the pod${why && prose`, because ${why}`}.${more}${also}`,
       evidence: [
         ...failureEvidence(subject, 'scheduling'),
         ...facts,
@@ -86,9 +88,9 @@ export function unschedulable(pod: Pod, context: Context): RuleResult {
   )
 }
 
-function ruleText({ filter, detail }: Rejection): string {
-  if (filter !== 'NodeResourcesFit') return filters.get(filter) ?? `plugin ${code(filter)}`
-  return detail === 'pods' ? 'its pod limit' : `the pod's ${resourceText(detail)} request`
+function ruleText({ filter, detail }: Rejection): Prose {
+  if (filter !== 'NodeResourcesFit') return filters.get(filter) ?? prose`plugin ${code(filter)}`
+  return detail === 'pods' ? 'its pod limit' : prose`the pod's ${resourceText(detail)} request`
 }
 
 function rivalryOf(
@@ -129,7 +131,7 @@ function withTyingVolume(obstacle: Obstacle, pod: Pod, volumes: readonly Volume[
   const { more = '', suspects } = obstacle
   return {
     ...obstacle,
-    more: `${more} The pod's claim ${code(volume.spec?.claimRef?.name)} is bound to ${titleOf(volume)}, whose node affinity rules out other nodes.`,
+    more: prose`${more} The pod's claim ${code(volume.spec?.claimRef?.name)} is bound to ${titleOf(volume)}, whose node affinity rules out other nodes.`,
     suspects: suspects && [...suspects, withoutValue(fieldOf(volume, 'spec.nodeAffinity'))],
   }
 }
@@ -155,11 +157,11 @@ function obstacleOf(
   )
   if (remote)
     return {
-      why: `the node affinity of its volume ${code(remote.metadata.name)} matches no node that the pod can use`,
+      why: prose`the node affinity of its volume ${code(remote.metadata.name)} matches no node that the pod can use`,
       suspects: [withoutValue(fieldOf(remote, 'spec.nodeAffinity'))],
       next: kubectl('describe', remote, "Compare the volume's node affinity with the pod's"),
     }
-  const candidate = name ? `the best candidate, ${code(name)},` : 'the best candidate'
+  const candidate = name ? prose`the best candidate, ${code(name)},` : 'the best candidate'
   if (filter === 'NodeResourcesFit') {
     const usable = nodeChoice(pod, all).open.filter((each) => volumes.every((volume) => reaches(each, volume)))
     return withTyingVolume(shortage(pod, rejection.detail, candidate, usable, snapshot), pod, volumes, snapshot)
@@ -172,7 +174,7 @@ function obstacleOf(
   if (volume)
     return {
       why: 'its claim is not bound to a volume',
-      more: ` ${volume.cause}`,
+      more: prose` ${volume.cause}`,
       suspects: volume.suspects,
       next: volume.next,
     }
@@ -182,43 +184,43 @@ function obstacleOf(
 function shortage(
   pod: Pod,
   resource: string,
-  candidate: string,
+  candidate: Prose,
   nodes: readonly Stored<'Node'>[],
   snapshot: Snapshot,
 ): Obstacle {
-  if (resource === 'pods') return { why: `even ${candidate} has reached its pod limit`, next: placement }
+  if (resource === 'pods') return { why: prose`even ${candidate} has reached its pod limit`, next: placement }
   const wanted = podRequests(pod)[resource]
   const suspect = podField(pod, largestField(pod.spec, 'requests', resource), snapshot)
-  const request = `it requests ${amountText(resource, wanted)}`
+  const request = prose`it requests ${amountText(resource, wanted)}`
   const sizes = new Set(nodes.flatMap(({ status }) => status?.allocatable?.[resource] ?? []))
   const [largest] = [...sizes].sort((a, b) => amountOf(resource, b) - amountOf(resource, a))
   if (nodes.length === 0 || amountOf(resource, largest) >= amountOf(resource, wanted))
     return {
-      why: `${request}, and even ${candidate} has less than that left`,
+      why: prose`${request}, and even ${candidate} has less than that left`,
       suspects: [suspect],
       next: { purpose: "Compare the request with each node's allocated resources", command: 'kubectl describe nodes' },
     }
   const offered = nodes.flatMap(({ status }) => Object.keys(status?.allocatable ?? {}))
   return {
     why: largest
-      ? `${request}, but the largest eligible node has only ${quantityText(resource, largest)}`
-      : `${request}, and no node offers that resource`,
+      ? prose`${request}, but the largest eligible node has only ${quantityText(resource, largest)}`
+      : prose`${request}, and no node offers that resource`,
     more: largest ? '' : suggestionText(resource, new Set(offered)),
     suspects: [suspect],
     next: fixStep(
       suspect,
-      largest ? `Lower the ${resourceText(resource)} request` : 'Request a resource that a node has',
+      largest ? prose`Lower the ${resourceText(resource)} request` : 'Request a resource that a node has',
       pod,
       snapshot,
     ),
   }
 }
 
-function filterObstacle(pod: Pod, rejection: Rejection, candidate: string, snapshot: Snapshot): Obstacle {
+function filterObstacle(pod: Pod, rejection: Rejection, candidate: Prose, snapshot: Snapshot): Obstacle {
   const { filter, detail } = rejection
-  const ruledOut = (by: string): string => `even ${candidate} is ruled out by ${by}`
+  const ruledOut = (by: Prose): Prose => prose`even ${candidate} is ruled out by ${by}`
   const general = ruledOut(ruleText(rejection))
-  const section = (why: string, path: FieldPath | string, next = placement): Obstacle => ({
+  const section = (why: Prose, path: FieldPath | string, next = placement): Obstacle => ({
     why,
     suspects: [withoutValue(podField(pod, path, snapshot))],
     next,
@@ -277,7 +279,7 @@ function filterObstacle(pod: Pod, rejection: Rejection, candidate: string, snaps
     return unknownTopology(pod, path, terms, snapshot) ?? section(ruledOut("the pod's affinity to other pods"), path)
   const label = absent.join('=')
   return {
-    why: `its pod affinity requires a pod with the label ${code(label)}, and no pod has that label`,
+    why: prose`its pod affinity requires a pod with the label ${code(label)}, and no pod has that label`,
     more: suggestionText(label, labels),
     suspects: [podField(pod, [...path, 0, 'labelSelector', 'matchLabels', absent[0]], snapshot)],
     next: listStep('pods', pod.metadata.namespace, "Compare the affinity rule with the pods' labels", {
@@ -289,7 +291,7 @@ function filterObstacle(pod: Pod, rejection: Rejection, candidate: string, snaps
 /**
  * Blames a topology spread constraint that counts a domain whose nodes all have a taint that the pod does not tolerate.
  */
-function taintedDomain(pod: Pod, why: string, snapshot: Snapshot): Rivalry | undefined {
+function taintedDomain(pod: Pod, why: Prose, snapshot: Snapshot): Rivalry | undefined {
   const { open, barred } = nodeChoice(pod, snapshot.list('Node'))
   const constraints = pod.spec?.topologySpreadConstraints ?? []
   for (const [index, { topologyKey, whenUnsatisfiable, nodeTaintsPolicy }] of constraints.entries()) {
@@ -304,7 +306,7 @@ function taintedDomain(pod: Pod, why: string, snapshot: Snapshot): Rivalry | und
     return {
       isConflict: true,
       why,
-      more: ` The constraint also counts node ${code(tainted.node)}, although a taint keeps the pod off that node.`,
+      more: prose` The constraint also counts node ${code(tainted.node)}, although a taint keeps the pod off that node.`,
       suspects: [suspect],
       next: fixStep(suspect, 'Set `nodeTaintsPolicy` to `Honor`', pod, snapshot),
     }
@@ -341,7 +343,7 @@ function unknownTopology(
   if (!rules || !rule || keys.size === 0) return undefined
   const suspect = podField(pod, [...path, rules.indexOf(rule), 'topologyKey'], snapshot)
   return {
-    why: `its ${code('topologyKey')} is ${code(rule.topologyKey)}, and no node has that label`,
+    why: prose`its ${code('topologyKey')} is ${code(rule.topologyKey)}, and no node has that label`,
     more: suggestionText(rule.topologyKey, keys),
     suspects: [suspect],
     next: fixStep(suspect, 'Set `topologyKey` to a label that the nodes have', pod, snapshot),

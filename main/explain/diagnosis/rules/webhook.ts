@@ -14,6 +14,7 @@ import {
 import { proseList } from '../../../api/machinery/prose-list.ts'
 import { counted } from '../../../text/number.ts'
 import { clockText } from '../../../text/time.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { stands } from '../calls/calls.ts'
 import { editsBetween } from '../history/edits.ts'
 import { referenceTo, sameReference } from '../../objects/object.ts'
@@ -55,16 +56,21 @@ export function diagnoseWebhook(configuration: Configuration, index: number, con
   const call = lastFailure(configuration, webhook.name, snapshot)
   const resources = proseList([...new Set(webhook.rules.flatMap((rule) => rule.resources ?? []))].map(code), 4)
   const warning = webhook.failurePolicy === 'Ignore'
-  const failing = `Webhook ${code(webhook.name)} is failing`
-  const result = warning ? `admits requests for ${resources} without it` : `rejects requests for ${resources}`
+  const failing = prose`Webhook ${code(webhook.name)} is failing`
+  const result = warning ? prose`admits requests for ${resources} without it` : prose`rejects requests for ${resources}`
   const policy = warning ? 'Ignore' : 'Fail'
   const client = ['webhooks', index, 'clientConfig']
   const service = serviceAt(configuration, [...client, 'service'], snapshot)
-  const finding = (why: string, suspects: readonly Suspect[] | undefined, purpose: string, more = ''): Finding => ({
+  const finding = (
+    why: Prose,
+    suspects: readonly Suspect[] | undefined,
+    purpose: string,
+    more: Prose = '',
+  ): Finding => ({
     code: 'webhook',
     reason: 'Webhook failing',
     warning,
-    cause: `${failing} because ${why}.${more} The webhook has ${code(`failurePolicy: ${policy}`)}, so the API server ${result}.`,
+    cause: prose`${failing} because ${why}.${more} The webhook has ${code(`failurePolicy: ${policy}`)}, so the API server ${result}.`,
     suspects,
     call,
     path: [configuration, ...backendParts(service, snapshot)],
@@ -83,13 +89,13 @@ export function diagnoseWebhook(configuration: Configuration, index: number, con
   const inherited =
     service &&
     (isDown || (call && reason !== 'untrusted')) &&
-    backendCause(service, `${failing}, so the API server ${result}.`, context)
+    backendCause(service, prose`${failing}, so the API server ${result}.`, context)
   if (inherited) return { ...inherited, warning: warning && inherited.warning === true }
   if (!call || !reason) return undefined
-  const named = `Service ${code(service?.metadata.name)}`
+  const named = prose`Service ${code(service?.metadata.name)}`
   if (isDown)
     return finding(
-      `${named} has no ready pod`,
+      prose`${named} has no ready pod`,
       undefined,
       'If the webhook blocks its own pods, exclude their namespace from it',
     )
@@ -107,14 +113,14 @@ export function diagnoseWebhook(configuration: Configuration, index: number, con
   const path = webhook.clientConfig.service?.path
   if (path && backendErrorIn(call.failure.error) === 'no-path')
     return finding(
-      `its server does not serve the path ${code(path)}`,
+      prose`its server does not serve the path ${code(path)}`,
       [fieldOf(configuration, [...client, 'service', 'path'])],
       "Correct the path in the webhook's `clientConfig`",
     )
   return {
     ...symptom,
     cause: symptom.cause + lastErrorText(innermostError(call.failure.error)),
-    checked: service ? [`${named} exists and has the right port`] : ['the webhook has a URL, not a Service'],
+    checked: service ? [prose`${named} exists and has the right port`] : ['the webhook has a URL, not a Service'],
   }
 }
 

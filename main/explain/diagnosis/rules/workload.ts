@@ -14,6 +14,7 @@ import {
   type RuleResult,
 } from '../diagnosis.ts'
 import { counted } from '../../../text/number.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { mismatchesOf } from '../mismatches.ts'
 import { isKind, type Stored } from '../snapshot.ts'
 import { fieldOf, workloadOf } from '../suspects.ts'
@@ -94,7 +95,7 @@ function diagnoseRollout(deployment: Stored<'Deployment'>, context: Context, eff
       code: 'rollout-paused',
       reason: 'Rollout paused',
       warning: true,
-      cause: `${titleOf(deployment)} is paused, so its new pod template is not rolled out.`,
+      cause: prose`${titleOf(deployment)} is paused, so its new pod template is not rolled out.`,
       suspects: [fieldOf(deployment, 'spec.paused')],
       evidence: [
         ...evidence('spec.paused', 'true'),
@@ -109,8 +110,8 @@ function diagnoseRollout(deployment: Stored<'Deployment'>, context: Context, eff
       ...reportedBy(stalled, 'Rollout stuck'),
       cause:
         stalled.reason === 'ProgressDeadlineExceeded'
-          ? `The rollout of ${titleOf(deployment)} made no progress for ${deployment.spec?.progressDeadlineSeconds} seconds.`
-          : `The rollout of ${titleOf(deployment)} is not progressing${reportText(stalled)}`,
+          ? prose`The rollout of ${titleOf(deployment)} made no progress for ${deployment.spec?.progressDeadlineSeconds} seconds.`
+          : prose`The rollout of ${titleOf(deployment)} is not progressing${reportText(stalled)}`,
       checked: ["the Deployment's ReplicaSets and pods have no known problem"],
       evidence: conditionEvidence(stalled),
       next: kubectl('describe', deployment, "Check the Deployment's ReplicaSets and events"),
@@ -124,16 +125,16 @@ function jobFailureText(
   failed: { readonly reason?: string | undefined; readonly message?: string | undefined },
   hasPods: boolean,
   podWarning: string | undefined,
-): string {
+): Prose {
   if (failed.reason === 'DeadlineExceeded') {
     const deadline = counted(job.spec?.activeDeadlineSeconds ?? 0, 'second')
-    const warning = podWarning ? ` The last warning about its pod was ${quoted(podWarning)}.` : ''
-    return `${titleOf(job)} failed because it ran longer than the ${deadline} that ${code('activeDeadlineSeconds')} allows.${warning}`
+    const warning = podWarning ? prose` The last warning about its pod was ${quoted(podWarning)}.` : ''
+    return prose`${titleOf(job)} failed because it ran longer than the ${deadline} that ${code('activeDeadlineSeconds')} allows.${warning}`
   }
-  if (failed.reason !== 'BackoffLimitExceeded') return `${titleOf(job)} has failed${reportText(failed)}`
-  const stopped = `${titleOf(job)} stopped retrying, because its pods kept failing until it reached its ${code('backoffLimit')}.`
+  if (failed.reason !== 'BackoffLimitExceeded') return prose`${titleOf(job)} has failed${reportText(failed)}`
+  const stopped = prose`${titleOf(job)} stopped retrying, because its pods kept failing until it reached its ${code('backoffLimit')}.`
   if (hasPods || job.spec?.template.spec?.restartPolicy !== 'OnFailure') return stopped
-  return `${stopped} With ${code('restartPolicy: OnFailure')}, the controller then deletes the pod and its log. With ${code('restartPolicy: Never')}, it keeps failed pods.`
+  return prose`${stopped} With ${code('restartPolicy: OnFailure')}, the controller then deletes the pod and its log. With ${code('restartPolicy: Never')}, it keeps failed pods.`
 }
 
 export function diagnoseJob(job: Stored<'Job'>, context: Context): RuleResult {
@@ -154,7 +155,7 @@ export function diagnoseJob(job: Stored<'Job'>, context: Context): RuleResult {
 
   return (
     refused ??
-    causedBy(context, late ? [] : pods, `The Job failed (${code(failed.reason)}).`) ?? {
+    causedBy(context, late ? [] : pods, prose`The Job failed (${code(failed.reason)}).`) ?? {
       ...reportedBy(failed, 'Failed'),
       cause: jobFailureText(job, failed, pods.length > 0, warning),
       isSymptom: true,

@@ -2,6 +2,7 @@
 import type { Socket } from '../../../../preload/contract/evidence.ts'
 import type { Suspect } from '../../../../preload/contract/finding.ts'
 import { proseList } from '../../../api/machinery/prose-list.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { code, evidence, type Diagnosis, type Evidence } from '../diagnosis.ts'
 import { containersOf, partsOf, settingWith } from '../pod-settings.ts'
 import { present } from '../present.ts'
@@ -56,7 +57,7 @@ export function listensElsewhere(arrival: Arrival, address: string): Diagnosis {
     evidence: socketEvidence(arrival),
     code: 'wrong-address',
     reason: 'Wrong address',
-    cause: `${nameOf(pod, snapshot)} listens on port ${code(port)} only at ${code(address)}, which other pods cannot reach.`,
+    cause: prose`${nameOf(pod, snapshot)} listens on port ${code(port)} only at ${code(address)}, which other pods cannot reach.`,
     suspects: setting && [setting],
     next: editStep(setting, pod, snapshot, 'Make the program listen on `0.0.0.0`'),
   }
@@ -70,7 +71,7 @@ export function listensOnOtherPorts(
   arrival: Arrival,
   ports: readonly number[],
   choice: PortChoice,
-  caller = '',
+  caller: Prose = '',
 ): Diagnosis {
   const { pod, port, service, snapshot } = arrival
   const setting = settingWith(pod, [`:${ports[0]}`, ports[0]!], snapshot)
@@ -79,7 +80,7 @@ export function listensOnOtherPorts(
     !choice.isNamed &&
     containersOf(pod).some(({ container }) => container.ports?.some((each) => each.containerPort === port))
   const suspects = isDeclared ? present(setting, choice.suspect) : present(choice.suspect, setting)
-  const sends = service ? `${titleOf(service)} sends traffic to` : `${caller} calls`
+  const sends = service ? prose`${titleOf(service)} sends traffic to` : prose`${caller} calls`
   const isChoiceWrong = suspects[0] !== undefined && suspects[0] === choice.suspect
   const wanted = isChoiceWrong && service && ports.length === 1 ? String(ports[0]) : undefined
   const field = choice.isNamed ? 'containerPort' : 'targetPort'
@@ -89,14 +90,14 @@ export function listensOnOtherPorts(
     evidence: socketEvidence(arrival),
     code: 'wrong-port',
     reason: service ? 'targetPort mismatch' : 'Wrong port',
-    cause: `${sends} port ${code(port)}, but ${titleOf(workloadOf(pod, snapshot))} listens on ${ports.length === 1 ? 'port' : 'ports'} ${proseList(ports.map(code), Infinity)}.`,
+    cause: prose`${sends} port ${code(port)}, but ${titleOf(workloadOf(pod, snapshot))} listens on ${ports.length === 1 ? 'port' : 'ports'} ${proseList(ports.map(code), Infinity)}.`,
     suspects,
     wanted,
     next: editStep(
       suspects[0],
       pod,
       snapshot,
-      wanted ? `Set ${code(field)} to ${code(wanted)}` : 'Use the same port in both places',
+      wanted ? prose`Set ${code(field)} to ${code(wanted)}` : 'Use the same port in both places',
     ),
   }
 }

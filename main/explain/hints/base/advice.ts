@@ -1,10 +1,11 @@
+import { code as marked, prose, type Prose } from '../../../text/marked-text.ts'
 import { proseList } from '../../../api/machinery/prose-list.ts'
 import type { Hint } from '../../../../preload/contract/hints.ts'
 
 /** What a rule knows about a mistake. `find-hint.ts` turns it into a hint. */
 export interface Advice extends Pick<Hint, 'topic' | 'place' | 'rule' | 'finding' | 'findingId'> {
   /** Says what is wrong, and then what to do. The last sentence has no full stop, but may have a question mark. */
-  readonly text: string
+  readonly text: Prose
   /** The corrected command, which replaces the failed one in its pipeline. */
   readonly argv?: readonly string[] | undefined
   /** A command that must run before the correction. */
@@ -17,10 +18,10 @@ export interface Advice extends Pick<Hint, 'topic' | 'place' | 'rule' | 'finding
   readonly machine?: string
 }
 
-export const syntax = (text: string, argv?: readonly string[]): Advice => ({ topic: 'syntax', text, argv })
-export const state = (text: string, argv?: readonly string[]): Advice => ({ topic: 'cluster', text, argv })
+export const syntax = (text: Prose, argv?: readonly string[]): Advice => ({ topic: 'syntax', text, argv })
+export const state = (text: Prose, argv?: readonly string[]): Advice => ({ topic: 'cluster', text, argv })
 /** Adds the sentence for lessons that hide diagnoses. It may name only what the user typed. */
-export const withoutState = (advice: Advice, rule: string): Advice => ({ ...advice, rule })
+export const withoutState = (advice: Advice, rule: Prose): Advice => ({ ...advice, rule })
 
 /** Characters that a terminal acts on, or that hide or reorder text. */
 export const invisible = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/u
@@ -35,21 +36,21 @@ export function plain(text: string): string {
 }
 
 /** Marks a name or value in a sentence. */
-export function code(text: string | number): string {
+export function code(text: string | number): Prose {
   const whole = String(text) || "''"
-  return `\`${plain(whole.length > codeLengthMax ? `${whole.slice(0, codeLengthMax)}…` : whole)}\``
+  return marked(plain(whole.length > codeLengthMax ? `${whole.slice(0, codeLengthMax)}…` : whole))
 }
 
 /** Marks each name as code, and joins them as in "a, b and c". */
-export function listOf(names: readonly string[], conjunction: 'and' | 'or' = 'and', max = listedMax): string {
+export function listOf(names: readonly Prose[], conjunction: 'and' | 'or' = 'and', max = listedMax): Prose {
   return proseList([...new Set(names)].map(code), max, conjunction)
 }
 
 /** Asks about a likely typo. */
-export const didYouMean = (...names: readonly string[]): string => `Did you mean ${listOf(names, 'or')}?`
+export const didYouMean = (...names: readonly string[]): Prose => prose`Did you mean ${listOf(names, 'or')}?`
 
 /** Ends an advice's last sentence, unless it is a question. */
-export const withFullStop = (text: string): string => (text.endsWith('?') ? text : `${text}.`)
+export const withFullStop = (text: Prose): Prose => (text.endsWith('?') ? text : prose`${text}.`)
 
 export const withArticle = (noun: string): string => `${/^[aeio]/i.test(noun) ? 'an' : 'a'} ${plain(noun)}`
 

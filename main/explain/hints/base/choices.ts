@@ -1,5 +1,6 @@
 import { nearestNames } from '../../../api/machinery/nearest-name.ts'
 import type { Mistake } from '../../../cli/common/mistake.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { code, didYouMean, listOf, only, plain, type Advice } from './advice.ts'
 
 /** The subjects whose choices are the same in every cluster. */
@@ -21,9 +22,9 @@ export function replacements(argv: readonly string[], from: string, to: string):
 }
 
 /** Says what to use instead of a value, if no single choice is likely. */
-function choicesText(known: readonly string[], near: readonly string[]): string {
+function choicesText(known: readonly string[], near: readonly string[]): Prose {
   if (known.length === 0) return 'None exists yet'
-  return near.length > 1 ? didYouMean(...near) : `Choose ${listOf(known, 'or', 7)}`
+  return near.length > 1 ? didYouMean(...near) : prose`Choose ${listOf(known, 'or', 7)}`
 }
 
 /** Explains a value that is not among those that the command knows. `repairs` are the likely corrections. */
@@ -33,14 +34,14 @@ export function unknownChoice(
 ): { readonly repairs: Advice[]; readonly otherwise: Advice } {
   const topic = fixedSubjects.test(subject) ? 'syntax' : 'cluster'
   const problem = subject.startsWith('-')
-    ? `${code(subject)} does not accept ${code(value)}`
-    : `There is no ${plain(subject)} ${code(value)}`
+    ? prose`${code(subject)} does not accept ${code(value)}`
+    : prose`There is no ${plain(subject)} ${code(value)}`
   const partial = value.length > 2 ? known.filter((name) => name.includes(value) || value.includes(name)) : []
   const near = nearestNames(value, known)
-  const otherwise: Advice = { topic, text: `${problem}. ${choicesText(known, near)}` }
+  const otherwise: Advice = { topic, text: prose`${problem}. ${choicesText(known, near)}` }
   const likely = only(near) ?? only(known) ?? only(partial)
   if (!likely) return { repairs: [], otherwise }
   const isSimilar = near.includes(likely) || partial.includes(likely)
-  const text = `${problem}. ${isSimilar ? didYouMean(likely) : `Use ${code(likely)}, which is the only ${plain(subject)}`}`
+  const text = prose`${problem}. ${isSimilar ? didYouMean(likely) : prose`Use ${code(likely)}, which is the only ${plain(subject)}`}`
   return { repairs: replacements(argv, value, likely).map((words) => ({ topic, text, argv: words })), otherwise }
 }

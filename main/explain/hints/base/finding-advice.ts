@@ -1,4 +1,4 @@
-import { markedParts } from '../../../text/marked-text.ts'
+import { joined, markedParts } from '../../../text/marked-text.ts'
 import { findingId, shownFinding } from '../../diagnosis/brief.ts'
 import type { Finding } from '../../diagnosis/diagnosis.ts'
 import { code, plain, type Advice } from './advice.ts'
@@ -12,6 +12,9 @@ export function diagnosed(found: Finding | undefined, argv?: readonly string[]):
   const finding = shownFinding(found)
   const sentences = finding.cause.length > causeLengthMax ? finding.sentence : finding.cause
   const parts = markedParts(sentences.replace(/\.$/, ''))
-  const text = parts.map((part) => (part.isCode ? code(part.text) : plain(part.text))).join('')
+  const text = joined(
+    parts.map((part) => (part.isCode ? code(part.text) : plain(part.text))),
+    '',
+  )
   return { topic: 'cluster', text, argv, finding, findingId: findingId(found) }
 }

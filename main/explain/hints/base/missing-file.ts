@@ -1,5 +1,6 @@
 import { nearestNames } from '../../../api/machinery/nearest-name.ts'
 import { absolutePath } from '../../../node/runtime/files/path.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { code, didYouMean, listOf, only, state, type Advice } from './advice.ts'
 import type { NodeFiles } from './node-files.ts'
 import { controlPlaneOf, isOnControlPlane, type Scene } from './scene.ts'
@@ -44,12 +45,12 @@ export function misplacedFile(scene: Scene, path: string): Advice | undefined {
     argv.map((word) => (word === path || word.endsWith(`=${path}`) ? word.slice(0, -path.length) + found : word))
   if (!isOnControlPlane(scene) && controlPlaneFiles.test(absolutePath(files.cwd, path)))
     return state(
-      `You are on ${code(machine)}, but ${code(path)} belongs on ${code(controlPlaneOf(scene))}. Run the command there`,
+      prose`You are on ${code(machine)}, but ${code(path)} belongs on ${code(controlPlaneOf(scene))}. Run the command there`,
     )
   const near = nearPath(files, path)
-  if (near) return state(`${code(path)} does not exist. ${didYouMean(near)}`, replaced(near))
+  if (near) return state(prose`${code(path)} does not exist. ${didYouMean(near)}`, replaced(near))
   const elsewhere = pathElsewhere(files, path)
-  if (elsewhere) return state(`${code(path)} does not exist. ${didYouMean(elsewhere)}`, replaced(elsewhere))
+  if (elsewhere) return state(prose`${code(path)} does not exist. ${didYouMean(elsewhere)}`, replaced(elsewhere))
   return undefined
 }
 
@@ -58,10 +59,12 @@ export function missingFile(scene: Scene, path: string): Advice {
   const misplaced = misplacedFile(scene, path)
   if (misplaced) return misplaced
   const folder = absolutePath(scene.files.cwd, `${path}/..`)
-  const where = `${code(folder)} on ${code(scene.machine)}`
-  if (!scene.files.kindOf(folder)) return state(`There is no folder ${where}. Check the path`)
+  const where = prose`${code(folder)} on ${code(scene.machine)}`
+  if (!scene.files.kindOf(folder)) return state(prose`There is no folder ${where}. Check the path`)
   const similar = scene.isDestructive ? [] : scene.files.list(folder).filter((name) => /\.(?:ya?ml|json)$/.test(name))
   const remedy =
-    similar.length > 0 ? `That folder has ${listOf(similar, 'and', 3)}` : 'Check the name, or create the file first'
-  return state(`There is no file ${code(path.split('/').at(-1) ?? path)} in ${where}. ${remedy}`)
+    similar.length > 0
+      ? prose`That folder has ${listOf(similar, 'and', 3)}`
+      : 'Check the name, or create the file first'
+  return state(prose`There is no file ${code(path.split('/').at(-1) ?? path)} in ${where}. ${remedy}`)
 }

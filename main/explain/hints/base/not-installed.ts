@@ -1,5 +1,6 @@
 /** Well-known resource types and plugins that a cluster lacks until they are installed. They are not typos. */
 import { ifInstalled } from '../../../kernel/host-advice.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { code, plain } from './advice.ts'
 import type { ClusterState } from './cluster-state.ts'
 
@@ -100,10 +101,10 @@ function namesIn({ kinds }: Project): string[] {
 }
 
 /** Says where a type comes from, and how to get it. Returns undefined if the cluster has some of the project's types. */
-function remedy(cluster: ClusterState, project: Project | undefined): string | undefined {
+function remedy(cluster: ClusterState, project: Project | undefined): Prose | undefined {
   if (!project || cluster.resources.some(({ group }) => owns(project, group))) return undefined
   const origin = `It comes with ${project.name}`
-  if (project.addon) return `${origin}. To install it, enable the add-on ${code(project.addon)} in Settings`
+  if (project.addon) return prose`${origin}. To install it, enable the add-on ${code(project.addon)} in Settings`
   return project.isSimulated
     ? `${origin}, which you can install from its published manifest or chart`
     : `${origin}, which is not installed. Orrery does not simulate its controllers`
@@ -112,7 +113,7 @@ function remedy(cluster: ClusterState, project: Project | undefined): string | u
 const removedPolicy = 'It was removed in Kubernetes 1.25. Use Pod Security admission instead'
 
 /** Explains a type as kubectl takes it, such as `certificates` or `issuers.cert-manager.io`, if it is well known. */
-export function missingType(cluster: ClusterState, typed: string): string | undefined {
+export function missingType(cluster: ClusterState, typed: string): Prose | undefined {
   const [name = '', ...parts] = typed.toLowerCase().split('.')
   if (/^(?:psp|podsecuritypolic(?:y|ies))$/.test(name)) return removedPolicy
   const group = parts.join('.')
@@ -122,7 +123,7 @@ export function missingType(cluster: ClusterState, typed: string): string | unde
   )
 }
 
-export function missingKind(cluster: ClusterState, apiVersion: string, kind: string): string | undefined {
+export function missingKind(cluster: ClusterState, apiVersion: string, kind: string): Prose | undefined {
   if (kind === 'PodSecurityPolicy') return removedPolicy
   return remedy(
     cluster,
@@ -146,12 +147,12 @@ const plugins: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 }
 
 /** Explains a command that is a well-known plugin. */
-export function missingPlugin(tool: string, word: string): string | undefined {
+export function missingPlugin(tool: string, word: string): Prose | undefined {
   const instead = Object.entries(plugins[tool] ?? {}).find(([names]) => names.split(' ').includes(word))?.[1]
   if (instead === undefined) return undefined
-  const problem = `${code(word)} is a ${plain(tool)} plugin, which is not installed on this node`
+  const problem = prose`${code(word)} is a ${plain(tool)} plugin, which is not installed on this node`
   const remedy = instead
-    ? `Use ${code(instead)} instead`
+    ? prose`Use ${code(instead)} instead`
     : ifInstalled('Install it on your computer, and run it in a "This computer" tab')
-  return remedy ? `${problem}. ${remedy}` : problem
+  return remedy ? prose`${problem}. ${remedy}` : problem
 }

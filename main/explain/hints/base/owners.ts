@@ -2,6 +2,7 @@
 import type { Pod } from '../../../api/generated/types.ts'
 import { controllerOf, type KubeObject } from '../../../api/machinery/object.ts'
 import { isMirrorPod } from '../../../api/machinery/pod.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { code, plain } from './advice.ts'
 import type { ClusterState, DiscoveredResource } from './cluster-state.ts'
 import { objectOf } from './resource-objects.ts'
@@ -20,21 +21,21 @@ export function workloadOf(
 }
 
 /** Names the manifest of a mirror pod, as part of a sentence. */
-export function staticManifestOf(pod: Pod): string | undefined {
+export function staticManifestOf(pod: Pod): Prose | undefined {
   if (!isMirrorPod(pod)) return undefined
   const { metadata, spec } = pod
   const [folder, node] = ['/etc/kubernetes/manifests', code(spec?.nodeName ?? '')]
   // The API does not have the file's name, but kubeadm names it after the component.
   const component = metadata.labels?.['tier'] === 'control-plane' && metadata.labels['component']
   return component
-    ? `${code(`${folder}/${component}.yaml`)} on ${node}`
-    : `its file on ${node}, which is usually in ${code(folder)}`
+    ? prose`${code(`${folder}/${component}.yaml`)} on ${node}`
+    : prose`its file on ${node}, which is usually in ${code(folder)}`
 }
 
 /** Says what to change instead of a managed object. Returns undefined for an object that nothing manages. */
-export function changeAtSource(cluster: ClusterState, object: KubeObject): string | undefined {
+export function changeAtSource(cluster: ClusterState, object: KubeObject): Prose | undefined {
   const manifest = staticManifestOf(object as Pod)
-  if (manifest) return `This pod only mirrors a static pod, so edit ${manifest}`
+  if (manifest) return prose`This pod only mirrors a static pod, so edit ${manifest}`
   const owner = workloadOf(cluster, object)
-  return owner && `Change its ${plain(owner.resource.kind)} ${code(owner.name)} instead`
+  return owner && prose`Change its ${plain(owner.resource.kind)} ${code(owner.name)} instead`
 }

@@ -1,5 +1,6 @@
 import type { Service } from '../../../api/generated/types.ts'
 import { nearestNames } from '../../../api/machinery/nearest-name.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { code, didYouMean, listOf, only, state, type Advice } from './advice.ts'
 import type { ClusterState } from './cluster-state.ts'
 import type { Scene } from './scene.ts'
@@ -74,7 +75,7 @@ export function wrongPort(argv: readonly string[], address: TypedAddress, servic
   const typedScheme = schemeOf(argv[address.index])
   const scheme = sole === undefined ? typedScheme : schemeOf(words[address.index])
   return state(
-    `Service ${code(service.metadata.name)} does not have port ${code(address.port)}. Use port ${listOf(ports.map(String), 'or')}${scheme === typedScheme ? '' : `, with ${code(scheme)}`}`,
+    prose`Service ${code(service.metadata.name)} does not have port ${code(address.port)}. Use port ${listOf(ports.map(String), 'or')}${scheme === typedScheme ? '' : prose`, with ${code(scheme)}`}`,
     sole ? words : undefined,
   )
 }
@@ -91,7 +92,7 @@ export function nameInPod({ argv, cluster }: Scene, start: number, namespace: st
     const home = isClusterName ? only(servicesNamed(cluster, name))?.metadata.namespace : undefined
     if (home)
       return state(
-        `Service ${code(name)} is in namespace ${code(home)}, and this pod is not. Use the name ${code(`${name}.${home}`)}`,
+        prose`Service ${code(name)} is in namespace ${code(home)}, and this pod is not. Use the name ${code(`${name}.${home}`)}`,
         argv.with(index, address.with(`${name}.${home}`)),
       )
     const near =
@@ -100,7 +101,7 @@ export function nameInPod({ argv, cluster }: Scene, start: number, namespace: st
         : undefined
     if (near)
       return state(
-        `There is no Service ${code(name)}. ${didYouMean(near)}`,
+        prose`There is no Service ${code(name)}. ${didYouMean(near)}`,
         argv.with(index, address.with(host.replace(name, near))),
       )
   }

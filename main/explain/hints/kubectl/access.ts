@@ -1,7 +1,7 @@
 /** No connection, no identity, or no permission. */
 import { Grants } from '../../../api/kinds/rbac/grants.ts'
 import { nearestRule } from '../../../api/kinds/rbac/nearest-rule.ts'
-import { markedParts } from '../../../text/marked-text.ts'
+import { joined, markedParts, prose, type Prose } from '../../../text/marked-text.ts'
 import { serviceAccountName, serviceAccountPrefix } from '../../../api/kinds/rbac/subjects.ts'
 import { nearestNames } from '../../../api/machinery/nearest-name.ts'
 import type { ServerAccess } from '../../../cli/common/config/kubeconfig.ts'
@@ -20,10 +20,11 @@ import { configOf } from './trial.ts'
 const adminConfig = '/etc/kubernetes/admin.conf'
 
 /** Escapes what is invisible in a marked text, and keeps its marks. */
-const escaped = (marked: string): string =>
-  markedParts(marked)
-    .map(({ text, isCode }) => (isCode ? code(text) : plain(text)))
-    .join('')
+const escaped = (marked: string): Prose =>
+  joined(
+    markedParts(marked).map(({ text, isCode }) => (isCode ? code(text) : plain(text))),
+    '',
+  )
 
 /** Explains a client that found no kubeconfig, and so tried `localhost:8080`. */
 export function noKubeconfig(scene: Scene): Advice | undefined {
@@ -33,7 +34,7 @@ export function noKubeconfig(scene: Scene): Advice | undefined {
   if (!isOnControlPlane(scene))
     return {
       ...state(
-        `You are on ${code(machine)}, which has no kubeconfig. Run ${code(argv[0] ?? '')} on ${code(home)}`,
+        prose`You are on ${code(machine)}, which has no kubeconfig. Run ${code(argv[0] ?? '')} on ${code(home)}`,
         argv,
       ),
       machine: home,
@@ -41,16 +42,16 @@ export function noKubeconfig(scene: Scene): Advice | undefined {
   if (variable) {
     const near = nearPath(files, variable)
     return state(
-      `${code('KUBECONFIG')} is set to ${code(variable)}, which does not exist. ${near ? didYouMean(near) : 'Correct the path, or unset the variable'}`,
+      prose`${code('KUBECONFIG')} is set to ${code(variable)}, which does not exist. ${near ? didYouMean(near) : 'Correct the path, or unset the variable'}`,
       near ? ['export', `KUBECONFIG=${near}`] : ['unset', 'KUBECONFIG'],
     )
   }
   if (!files.kindOf(adminConfig))
-    return state(`${code(machine)} has no kubeconfig yet. Run ${code('kubeadm init')}, which writes one`)
-  return state(`${code('~/.kube/config')} does not exist. Use the administrator's kubeconfig, ${code(adminConfig)}`, [
-    'export',
-    `KUBECONFIG=${adminConfig}`,
-  ])
+    return state(prose`${code(machine)} has no kubeconfig yet. Run ${code('kubeadm init')}, which writes one`)
+  return state(
+    prose`${code('~/.kube/config')} does not exist. Use the administrator's kubeconfig, ${code(adminConfig)}`,
+    ['export', `KUBECONFIG=${adminConfig}`],
+  )
 }
 
 export function noConnection(run: KubectlRun, access: ServerAccess): Advice | undefined {
@@ -61,17 +62,17 @@ export function noConnection(run: KubectlRun, access: ServerAccess): Advice | un
   if (!access.contextName && contexts.length > 0) {
     const sole = only(contexts)
     return state(
-      `${code(file)} has no current context. Choose ${listOf(contexts, 'or')}`,
+      prose`${code(file)} has no current context. Choose ${listOf(contexts, 'or')}`,
       sole && !useOf(run, 'kubeconfig') ? ['kubectl', 'config', 'use-context', sole] : undefined,
     )
   }
   const cluster = config.contexts?.find(({ name }) => name === access.contextName)?.context.cluster ?? ''
   if (!namesOf(config.clusters).includes(cluster) && !useOf(run, 'server')) {
     const problem = cluster
-      ? `refers to cluster ${code(cluster)}, which is not in ${code(file)}`
+      ? prose`refers to cluster ${code(cluster)}, which is not in ${code(file)}`
       : 'does not name a cluster'
     return state(
-      `Context ${code(access.contextName)} ${problem}. Correct it with ${code('kubectl config set-context')}`,
+      prose`Context ${code(access.contextName)} ${problem}. Correct it with ${code('kubectl config set-context')}`,
     )
   }
   const { hostname, port } = new URL(access.server)
@@ -82,13 +83,13 @@ export function noConnection(run: KubectlRun, access: ServerAccess): Advice | un
   if ((isOurs && port === '6443') || access.server === run.apiUrl) {
     if (causeOf(run.client?.error)?.reason !== 'refused') return undefined
     return state(
-      `The address is right, but no API server is listening there. To check its container, run ${code('crictl ps -a --name kube-apiserver')} on ${code(controlPlaneOf(run))}`,
+      prose`The address is right, but no API server is listening there. To check its container, run ${code('crictl ps -a --name kube-apiserver')} on ${code(controlPlaneOf(run))}`,
     )
   }
   if (port === '6443' && !/^[\d.]+$/.test(hostname)) return undefined
-  const source = useOf(run, 'server') ? code('--server') : `Context ${code(access.contextName)} in ${code(file)}`
+  const source = useOf(run, 'server') ? code('--server') : prose`Context ${code(access.contextName)} in ${code(file)}`
   return state(
-    `${source} points to ${code(access.server)}, which is not the API server's address. Use ${code(run.apiUrl)}`,
+    prose`${source} points to ${code(access.server)}, which is not the API server's address. Use ${code(run.apiUrl)}`,
   )
 }
 
@@ -109,7 +110,7 @@ export function wrongAccount(run: KubectlRun): Advice | undefined {
   const account = meant?.user ?? only(nearestNames(user, users))
   return account && !run.isDestructive
     ? state(
-        `${code(user)} is not the user name of a ServiceAccount. ${didYouMean(account)}`,
+        prose`${code(user)} is not the user name of a ServiceAccount. ${didYouMean(account)}`,
         withFlag(run, 'as', account),
       )
     : undefined
@@ -131,20 +132,22 @@ export function forbidden(run: KubectlRun, { record }: ClientRefusal): Advice | 
   )
   const home = only([...new Set(homes.map((grant) => grant.namespace))])
   if (home && namespace && !run.isDestructive && !useOf(run, 'namespace'))
-    return inNamespace(run, `${problem}, but is allowed to in ${code(home)}`, home)
+    return inNamespace(run, prose`${problem}, but is allowed to in ${code(home)}`, home)
   const nearby = nearestRule(grants, user, request)?.sentence.replace(/\.$/, '')
   const binding = namespace ? 'RoleBinding or ClusterRoleBinding' : 'ClusterRoleBinding'
-  return wrongAccount(run) ?? state(`${problem}. ${nearby ? escaped(nearby) : `No ${binding} grants that permission`}`)
+  return (
+    wrongAccount(run) ?? state(prose`${problem}. ${nearby ? escaped(nearby) : `No ${binding} grants that permission`}`)
+  )
 }
 
 export function unauthenticated(run: KubectlRun): Advice {
-  const source = useOf(run, 'token') ? code('--token') : `context ${code(run.access?.contextName ?? '')}`
+  const source = useOf(run, 'token') ? code('--token') : prose`context ${code(run.access?.contextName ?? '')}`
   const contexts = namesOf(configOf(run).config(globalValues(run)).contexts).filter(
     (name) => name !== run.access?.contextName,
   )
   const remedy =
     contexts.length > 0 && !useOf(run, 'token')
-      ? `Correct them, or switch to context ${listOf(contexts, 'or', 3)}`
+      ? prose`Correct them, or switch to context ${listOf(contexts, 'or', 3)}`
       : 'Check that they are correct and have not expired'
-  return state(`The API server does not accept the credentials from ${source}. ${remedy}`)
+  return state(prose`The API server does not accept the credentials from ${source}. ${remedy}`)
 }

@@ -4,6 +4,7 @@ import type { KubeObject } from '../../../api/machinery/object.ts'
 import { code, listOf, only, state, syntax, withoutState, type Advice } from '../base/advice.ts'
 import type { SyntaxRepairs } from '../syntax/diagnosis.ts'
 import { usageOf, useOf, withFlag } from '../../../api/machinery/flags/reading.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { unflagged } from './required-flags.ts'
 import { nameIn, resourceIn, takesPod, type KubectlRun } from './run.ts'
 import { namesIn, objectOf } from '../base/resource-objects.ts'
@@ -20,7 +21,7 @@ function splitTarget(run: KubectlRun): Advice | undefined {
   const words = argv.toSpliced(second.index, 1).with(first.index, target)
   const isUndashed = run.verb === 'exec' && end === argv.length && third
   return syntax(
-    `${code(run.name)} takes its target as one word. Write ${code(target)}`,
+    prose`${code(run.name)} takes its target as one word. Write ${code(target)}`,
     isUndashed ? words.toSpliced(third.index - 1, 0, '--') : words,
   )
 }
@@ -55,7 +56,7 @@ function repeatedType(run: KubectlRun): Advice | undefined {
   )
     return undefined
   return syntax(
-    `${code(second.text)} already includes the type. Leave out ${code(first.text)}`,
+    prose`${code(second.text)} already includes the type. Leave out ${code(first.text)}`,
     run.argv.toSpliced(first.index, 1),
   )
 }
@@ -67,7 +68,7 @@ function slashedNamespace(run: KubectlRun): Advice | undefined {
   if (!second || !name || rest !== undefined || !resourceIn(run)?.namespaced || !run.cluster.hasNamespace(namespace))
     return undefined
   return state(
-    `${code(namespace)} is a namespace, which is not part of the name. Write ${code(`${name} -n ${namespace}`)}`,
+    prose`${code(namespace)} is a namespace, which is not part of the name. Write ${code(`${name} -n ${namespace}`)}`,
     run.isDestructive
       ? undefined
       : withFlag({ ...run, argv: run.argv.with(second.index, name) }, 'namespace', namespace),
@@ -100,8 +101,8 @@ function spacedSelector(run: KubectlRun): Advice | undefined {
 
 const containerNeeded = 'The command must say which container gets the image'
 
-export const containerRule = (image: string): string =>
-  `${containerNeeded}. Write ${code(`CONTAINER=${image}`)}, and replace ${code('CONTAINER')} with the name of a container in the pod`
+export const containerRule = (image: string): Prose =>
+  prose`${containerNeeded}. Write ${code(`CONTAINER=${image}`)}, and replace ${code('CONTAINER')} with the name of a container in the pod`
 
 /** Explains an image without its container. `line` builds the corrected command from `CONTAINER=IMAGE`. */
 function forContainer(run: KubectlRun, image: string, line: (pair: string) => string[]): Advice {
@@ -112,9 +113,9 @@ function forContainer(run: KubectlRun, image: string, line: (pair: string) => st
   if (names.length === 0) return syntax(rule)
   const pair = `${names[0]}=${image}`
   const advice = only(names)
-    ? state(`${containerNeeded}. Write ${code(pair)}`, line(pair))
+    ? state(prose`${containerNeeded}. Write ${code(pair)}`, line(pair))
     : state(
-        `${containerNeeded}. Write ${code(`CONTAINER=${image}`)}, and replace ${code('CONTAINER')} with ${listOf(names, 'or')}`,
+        prose`${containerNeeded}. Write ${code(`CONTAINER=${image}`)}, and replace ${code('CONTAINER')} with ${listOf(names, 'or')}`,
       )
   return withoutState(advice, rule)
 }
@@ -143,26 +144,26 @@ function missingPart(run: KubectlRun): Advice {
   const { argv, args, cluster, command, end } = run
   const use = usageOf(run) ?? run.name
   const type = resourceIn(run)
-  const needs = `${code(run.name)} needs`
+  const needs = prose`${code(run.name)} needs`
   const pair = /\b(KEY|CONTAINER_NAME)_1=(\S+)/.exec(command.use ?? '')?.[0].replace(/_1|CONTAINER_(?=IMAGE)/g, '')
   const targets = args.filter(({ text }) => !pair || !/=|-$/.test(text))
   if (run.verb === 'exec' && args.length === 1 && end >= argv.length - 1)
-    return syntax(`${needs} a command to run in the container. Add one at the end, such as ${code('-- sh')}`)
+    return syntax(prose`${needs} a command to run in the container. Add one at the end, such as ${code('-- sh')}`)
   if (targets.length === 0 && takesPod(run))
-    return syntax(`${needs} a pod. Add a pod's name, or a workload such as ${code('deployment/NAME')}`)
+    return syntax(prose`${needs} a pod. Add a pod's name, or a workload such as ${code('deployment/NAME')}`)
   if (targets.length === 0 && /\b(?:TYPE|RESOURCE)\b/.test(use))
-    return syntax(`${needs} a resource type. Add one, such as ${code('pods')} or ${code('deployment/NAME')}`)
+    return syntax(prose`${needs} a resource type. Add one, such as ${code('pods')} or ${code('deployment/NAME')}`)
   if (targets.length === 0 && /^\S+ NAME\b/.test(command.use ?? ''))
-    return syntax(`${needs} a name. Write it as ${code(use)}`)
+    return syntax(prose`${needs} a name. Write it as ${code(use)}`)
   if (type && targets.length === 1 && !args[0]?.text.includes('/') && !takesPod(run)) {
     const names = run.isDestructive ? [] : namesIn(cluster.snapshot, type, run.namespace)
-    const text = `${needs} an object's name. Add one after ${code(args[0]?.text ?? '')}`
-    return names.length > 0 ? state(`${text}, such as ${listOf(names.slice(0, 3), 'or')}`) : syntax(text)
+    const text = prose`${needs} an object's name. Add one after ${code(args[0]?.text ?? '')}`
+    return names.length > 0 ? state(prose`${text}, such as ${listOf(names.slice(0, 3), 'or')}`) : syntax(text)
   }
   return syntax(
     pair && targets.length === args.length
-      ? `${needs} ${code(pair)}. Add it after the object's name`
-      : `The arguments do not fit this command. Write it as ${code(use)}`,
+      ? prose`${needs} ${code(pair)}. Add it after the object's name`
+      : prose`The arguments do not fit this command. Write it as ${code(use)}`,
   )
 }
 
@@ -188,7 +189,7 @@ export function wrongArguments(run: KubectlRun): SyntaxRepairs {
 }
 
 export function wrongForm(run: KubectlRun, value: string, form: string): SyntaxRepairs {
-  const otherwise = syntax(`${code(value)} is not in the right form. Write it as ${code(form)}`)
+  const otherwise = syntax(prose`${code(value)} is not in the right form. Write it as ${code(form)}`)
   const completed: Readonly<Record<string, string>> = {
     'NAMESPACE:NAME': value.includes('/') ? value.replace('/', ':') : `${run.namespace}:${value}`,
     'condition=TYPE': `condition=${value}`,

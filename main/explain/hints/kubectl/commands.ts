@@ -6,6 +6,7 @@ import { unknownCommand } from '../syntax/commands.ts'
 import type { SyntaxRepairs } from '../syntax/diagnosis.ts'
 import { wrongDashes, wrongFlag } from '../syntax/flags.ts'
 import { subcommandOf, useOf, type Word } from '../../../api/machinery/flags/reading.ts'
+import { prose } from '../../../text/marked-text.ts'
 import type { KubectlRun } from './run.ts'
 
 /** Explains a type that `kubectl create` has no command for, as in `kubectl create pod` and `kubectl create pvc`. */
@@ -18,7 +19,7 @@ function uncreatableType(
   const repairs: Advice[] = []
   if (named)
     repairs.push(
-      syntax(`${code(name)} does not accept ${code(word.text)}. Use ${code(named)}`, argv.with(word.index, named)),
+      syntax(prose`${code(name)} does not accept ${code(word.text)}. Use ${code(named)}`, argv.with(word.index, named)),
     )
   if (type.kind === 'Pod' && path[0])
     repairs.push(
@@ -28,7 +29,7 @@ function uncreatableType(
       ),
     )
   const otherwise = syntax(
-    `${code(name)} has no command for ${code(type.plural)}. Write a manifest, and apply it with ${code('kubectl apply -f')}`,
+    prose`${code(name)} has no command for ${code(type.plural)}. Write a manifest, and apply it with ${code('kubectl apply -f')}`,
   )
   return { repairs: [repairs], certain: only(repairs), otherwise }
 }
@@ -42,7 +43,7 @@ function wrongCommand(run: KubectlRun): SyntaxRepairs | undefined {
   if (!found || !word || !type || found.repairs.length === 0) return found
   if (run.name === 'kubectl create') return uncreatableType(run, word, type)
   if (command !== root) return found
-  const text = `${code(typed)} is a resource type, not a command. Put a command such as ${code('get')} before it`
+  const text = prose`${code(typed)} is a resource type, not a command. Put a command such as ${code('get')} before it`
   const isListing =
     args.length === 1 &&
     !word.text.includes('/') &&
@@ -68,11 +69,11 @@ function foreignFlag(run: KubectlRun): Advice[] {
       run.declared.map(({ name }) => name),
     ).length > 0
   if (lacksDashes && program && !isMisspelt && run.files.kindOf(`/usr/bin/${program}`)) {
-    const text = `kubectl read ${code(unknown.text)} as a flag. Put a space between ${code('--')} and the container's command`
+    const text = prose`kubectl read ${code(unknown.text)} as a flag. Put a space between ${code('--')} and the container's command`
     return [syntax(text, argv.toSpliced(unknown.index, 1, '--', program))]
   }
   if (second && second.index < unknown.index && lacksDashes) {
-    const text = `kubectl read ${code(unknown.text)} as its own flag. Put ${code('--')} before the container's command`
+    const text = prose`kubectl read ${code(unknown.text)} as its own flag. Put ${code('--')} before the container's command`
     return [syntax(text, argv.toSpliced(second.index, 0, '--'))]
   }
   if (run.verb !== 'run' || !unknown.text.startsWith('--replicas')) return []
@@ -85,7 +86,7 @@ function restarted({ argv, args, path, root }: KubectlRun): SyntaxRepairs | unde
   const again = args.find(({ text, index }) => text === root.name && subcommandOf(root, argv[index + 1] ?? ''))
   if (!again || path.length === 0) return undefined
   const certain = syntax(
-    `This line has ${code(root.name)} twice. Remove everything before the second one`,
+    prose`This line has ${code(root.name)} twice. Remove everything before the second one`,
     argv.slice(again.index),
   )
   return { repairs: [[certain]], certain }

@@ -1,5 +1,6 @@
 /** Mistakes with `kubectl debug`, whose own errors name neither the flag nor the missing `--`. */
 import { useOf, withFlag } from '../../../api/machinery/flags/reading.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { code, listOf, only, state, syntax, type Advice } from '../base/advice.ts'
 import { podOf } from './pods.ts'
 import type { KubectlRun } from './run.ts'
@@ -23,10 +24,10 @@ export function debugMistake(run: KubectlRun): Advice | undefined {
   if (undashed) return undashed
   const [name, target] = [useOf(run, 'container')?.value, useOf(run, 'target')?.value]
   const own = pod.spec.containers.map((each) => each.name)
-  const title = `Pod ${code(pod.metadata.name)}`
+  const title = prose`Pod ${code(pod.metadata.name)}`
   const unknown = (flag: string, value: string): Advice =>
     state(
-      `${title} has no container ${code(value)}. Set ${code(`--${flag}`)} to ${listOf(own, 'or')}`,
+      prose`${title} has no container ${code(value)}. Set ${code(`--${flag}`)} to ${listOf(own, 'or')}`,
       only(own) ? withFlag(run, flag, own[0]!) : undefined,
     )
   if (useOf(run, 'copy-to')) {
@@ -35,7 +36,7 @@ export function debugMistake(run: KubectlRun): Advice | undefined {
   }
   if (name && own.includes(name))
     return state(
-      `${code('-c')} names the new container, but the pod already has a container ${code(name)}. Give ${code('-c')} a new name, and use ${code(`--target=${name}`)}`,
+      prose`${code('-c')} names the new container, but the pod already has a container ${code(name)}. Give ${code('-c')} a new name, and use ${code(`--target=${name}`)}`,
     )
   return target && !own.includes(target) ? unknown('target', target) : undefined
 }

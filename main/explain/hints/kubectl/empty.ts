@@ -10,6 +10,7 @@ import { replacements } from '../base/choices.ts'
 import type { DiscoveredResource } from '../base/cluster-state.ts'
 import type { SyntaxRepairs } from '../syntax/diagnosis.ts'
 import { useOf, withFlag, withWords } from '../../../api/machinery/flags/reading.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { inNamespace } from './namespaces.ts'
 import { hasFlag, type KubectlRun } from './run.ts'
 import { fieldText, selectableFields } from './trial-api.ts'
@@ -29,10 +30,10 @@ function unmatchedLabels(
     ...new Set(here.flatMap(({ metadata }) => Object.entries(metadata.labels ?? {}).map((pair) => pair.join('=')))),
   ]
   const terms = selector.split(',')
-  const problem = (term: string): string => `No ${plain(resource.kind)} here has the label ${code(term)}`
+  const problem = (term: string): Prose => prose`No ${plain(resource.kind)} here has the label ${code(term)}`
   const replaced = (term: string, label: string): Advice =>
     state(
-      `${problem(term)}. ${didYouMean(label)}`,
+      prose`${problem(term)}. ${didYouMean(label)}`,
       withFlag(run, 'selector', terms.map((each) => (each === term ? label : each)).join(',')),
     )
   const missing = terms.filter((term) => /^[\w./-]+=[\w.-]*$/.test(term) && !labels.includes(term))
@@ -50,14 +51,14 @@ function unmatchedLabels(
       typos.push(
         ...replacements(run.argv, typo.written, typo.meant)
           .slice(0, 1)
-          .map((argv) => state(`${problem(wanted)}. ${didYouMean(found)}`, argv)),
+          .map((argv) => state(prose`${problem(wanted)}. ${didYouMean(found)}`, argv)),
       )
   const use = useOf(run, 'selector')
   const isField = use && terms.every((each) => selectableFields(resource).includes(each.replace(/[!=].*/s, '')))
   const asField = isField
     ? [
         syntax(
-          `${code(selector)} selects by a field, not by a label. Use ${code('--field-selector')}`,
+          prose`${code(selector)} selects by a field, not by a label. Use ${code('--field-selector')}`,
           run.argv.toSpliced(use.index, use.length, `--field-selector=${selector}`),
         ),
       ]
@@ -72,25 +73,29 @@ function unmatchedLabels(
   )
   const homes = namespacesOf(matching).filter((each) => each !== run.namespace)
   const moved = homes.map((each) =>
-    inNamespace(run, `The ${plain(resource.plural)} that match ${code(selector)} are in namespace ${code(each)}`, each),
+    inNamespace(
+      run,
+      prose`The ${plain(resource.plural)} that match ${code(selector)} are in namespace ${code(each)}`,
+      each,
+    ),
   )
   const [term] = missing
   const sameKey = labels.filter((label) => term && part(label, 0) === part(term, 0))
   const others =
     sameKey.length > 0
-      ? `Try ${listOf(sameKey, 'or', 4)}`
-      : `To see the labels, list the ${plain(resource.plural)} with ${code('--show-labels')}`
+      ? prose`Try ${listOf(sameKey, 'or', 4)}`
+      : prose`To see the labels, list the ${plain(resource.plural)} with ${code('--show-labels')}`
   // A script asks for names or values, and often expects none.
   const isForScript = run.exitCode === 0 && /^(?:name|jsonpath|go-template)/.test(useOf(run, 'output')?.value ?? '')
   const facts = [
     homes.length > 1 &&
-      `The ${plain(resource.plural)} that match ${code(selector)} are in namespaces ${listOf(homes)}. Choose one with ${code('-n')}`,
-    term && here.length > 0 && !isForScript && `${problem(term)}. ${others}`,
+      prose`The ${plain(resource.plural)} that match ${code(selector)} are in namespaces ${listOf(homes)}. Choose one with ${code('-n')}`,
+    term && here.length > 0 && !isForScript && prose`${problem(term)}. ${others}`,
     !term &&
       terms.length > 1 &&
       here.length > 0 &&
       !isForScript &&
-      `No ${plain(resource.kind)} here matches all of ${listOf(terms)}. A comma in a selector means "and", so use fewer terms`,
+      prose`No ${plain(resource.kind)} here matches all of ${listOf(terms)}. A comma in a selector means "and", so use fewer terms`,
   ]
   const fact = run.isDestructive ? undefined : facts.find((each) => typeof each === 'string')
   return { repairs: [moved, asField, typos, otherKeys], otherwise: fact ? state(fact) : undefined }
@@ -108,7 +113,7 @@ function unmatchedFields(
       here.map((object) => fieldText(resource, object, field) ?? ''),
     ).map((each) =>
       state(
-        `No ${plain(resource.kind)} has ${code(`${field}=${value}`)}. ${didYouMean(each)}`,
+        prose`No ${plain(resource.kind)} has ${code(`${field}=${value}`)}. ${didYouMean(each)}`,
         withFlag(
           run,
           'field-selector',
@@ -129,13 +134,13 @@ export function emptyList(run: KubectlRun, resource: DiscoveredResource): Syntax
   if (labels) return unmatchedLabels(run, resource, here, labels)
   const homes = namespacesOf(objectsOf(cluster.snapshot, resource)).filter((each) => !isSystemNamespace(each))
   if (here.length > 0 || homes.length === 0 || useOf(run, 'namespace') || resource.kind === 'Event') return undefined
-  const fact = `There are no ${plain(resource.plural)} in namespace ${code(namespace)}, but there are some in ${listOf(homes, 'and', 3)}`
+  const fact = prose`There are no ${plain(resource.plural)} in namespace ${code(namespace)}, but there are some in ${listOf(homes, 'and', 3)}`
   const home = only(homes)
   if (home) return { repairs: [[inNamespace(run, fact, home)]] }
   return {
     repairs: [
       hasFlag(run, 'all-namespaces')
-        ? [state(`${fact}. Add ${code('-A')} to list all namespaces`, withWords(run, '-A'))]
+        ? [state(prose`${fact}. Add ${code('-A')} to list all namespaces`, withWords(run, '-A'))]
         : [],
     ],
   }
@@ -150,18 +155,18 @@ export function wrongSelector(run: KubectlRun, resource: DiscoveredResource): Sy
     .map((term) => term.replace(/[!=].*/s, ''))
     .find((each) => !known.includes(each))
   if (fields && field !== undefined) {
-    const problem = `You cannot select ${plain(resource.plural)} by the field ${code(field)}`
+    const problem = prose`You cannot select ${plain(resource.plural)} by the field ${code(field)}`
     const meant = [
       ...nearestNames(field, known),
       ...known.filter((each) => each.toLowerCase().endsWith(`.${field.replace(/.*\./, '').toLowerCase()}`)),
     ]
     const repairs = meant.map((each) =>
-      syntax(`${problem}. ${didYouMean(each)}`, withFlag(run, 'field-selector', fields.replace(field, each))),
+      syntax(prose`${problem}. ${didYouMean(each)}`, withFlag(run, 'field-selector', fields.replace(field, each))),
     )
-    return { repairs: [repairs], otherwise: syntax(`${problem}. Use ${listOf(known, 'or', 10)}`) }
+    return { repairs: [repairs], otherwise: syntax(prose`${problem}. Use ${listOf(known, 'or', 10)}`) }
   }
   if (!labels) return undefined
-  const text = `The label selector is not valid. Write each term as ${code('KEY=VALUE')}, and separate the terms with commas`
+  const text = prose`The label selector is not valid. Write each term as ${code('KEY=VALUE')}, and separate the terms with commas`
   return {
     repairs: [
       [syntax(text, withFlag(run, 'selector', labels.replace(/: ?/g, '=').replace(/ *(?:&&?|;| and ) */g, ',')))],

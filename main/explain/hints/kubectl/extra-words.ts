@@ -1,5 +1,6 @@
 /** Words and spaces that beginners add by analogy with other commands, or with prose. */
 import { useOf } from '../../../api/machinery/flags/reading.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { code, syntax, type Advice } from '../base/advice.ts'
 import type { SyntaxRepairs } from '../syntax/diagnosis.ts'
 import type { KubectlRun } from './run.ts'
@@ -15,10 +16,11 @@ export function kindAfterRun(run: KubectlRun): Advice | undefined {
   const [type = '', name, ...more] = run.args.flatMap(({ text }) => text.split('/'))
   const kind = run.verb === 'run' && name && more.length === 0 ? run.cluster.resourceNamed(type)?.kind : undefined
   if (!name || (kind !== 'Pod' && kind !== 'Deployment')) return undefined
-  const rule = `${code('kubectl run')} always creates a pod, so it took ${code(run.args[0]?.text ?? '')} as the pod's name`
-  if (kind === 'Deployment') return syntax(`${rule}. To create a Deployment, use ${code('kubectl create deployment')}`)
-  if (!useOf(run, 'image')) return syntax(`${rule}. Write ${code(`kubectl run ${name} --image=IMAGE`)}`)
-  return syntax(`${rule}. Leave out ${code(type)}`, withArguments(run, [name]))
+  const rule = prose`${code('kubectl run')} always creates a pod, so it took ${code(run.args[0]?.text ?? '')} as the pod's name`
+  if (kind === 'Deployment')
+    return syntax(prose`${rule}. To create a Deployment, use ${code('kubectl create deployment')}`)
+  if (!useOf(run, 'image')) return syntax(prose`${rule}. Write ${code(`kubectl run ${name} --image=IMAGE`)}`)
+  return syntax(prose`${rule}. Leave out ${code(type)}`, withArguments(run, [name]))
 }
 
 /** Corrects `get nodes, pods` and `delete pods one, two`. */
@@ -42,7 +44,7 @@ function spacedPair(run: KubectlRun): Advice | undefined {
   if (!typed.includes('=') || useOf(run, 'selector') || typed.some((word) => word.includes(' '))) return undefined
   const words = typed.join(' ').replaceAll(' = ', '=').split(' ')
   return syntax(
-    `The spaces around ${code('=')} split the argument into three words. Remove them`,
+    prose`The spaces around ${code('=')} split the argument into three words. Remove them`,
     withArguments(run, words),
   )
 }

@@ -9,6 +9,7 @@ import { atLine, textOf } from '../manifest/manifests.ts'
 import { unreadable } from '../manifest/mistakes.ts'
 import { withoutRepairs, type SyntaxRepairs } from '../syntax/diagnosis.ts'
 import { subcommandOf, useOf, withFlag } from '../../../api/machinery/flags/reading.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { noConnection, wrongAccount } from './access.ts'
 import { choose, mayOffer, type Try } from './choose.ts'
 import { debugMistake } from './debug.ts'
@@ -98,7 +99,7 @@ function unexplained(run: KubectlRun): Advice | undefined {
   const file = useOf(run, 'filename')?.value
   const bytes = file ? files.read(file) : undefined
   if (file && bytes && textOf(bytes)?.trim() === '')
-    return state(`${code(file)} is empty. Write a manifest in it, and save it`)
+    return state(prose`${code(file)} is empty. Write a manifest in it, and save it`)
   const patched = run.verb === 'patch' ? resourceIn(run) : undefined
   if (patched) return wrongPatch(run, patched)?.otherwise
   // It also fails without a timeout of its own, once the rollout is past its progress deadline.
@@ -111,12 +112,12 @@ function wrongKustomization(run: KubectlRun, folder: string): Advice | undefined
   if (!kind) return missingFile(run, folder)
   if (kind === 'file')
     return syntax(
-      `${code(folder)} is a file, but Kustomize needs a folder. Name the folder that holds ${code('kustomization.yaml')}`,
+      prose`${code(folder)} is a file, but Kustomize needs a folder. Name the folder that holds ${code('kustomization.yaml')}`,
     )
   const hasOne = run.files.list(folder).some((name) => /^(?:kustomization\.ya?ml|Kustomization)$/.test(name))
   return hasOne
     ? undefined
-    : state(`${code(folder)} has no ${code('kustomization.yaml')}. For plain manifests, use ${code('-f')}`)
+    : state(prose`${code(folder)} has no ${code('kustomization.yaml')}. For plain manifests, use ${code('-f')}`)
 }
 
 /** Corrects `WORD kubectl …`, where the word belongs somewhere after `kubectl`. */
@@ -148,7 +149,7 @@ function manifestMistake(run: KubectlRun, status: number | undefined): SyntaxRep
       continue
     const folder = /^(?:(.*)\/)?kustomization\.ya?ml$/.exec(manifest.path)
     if (folder) {
-      const text = `${code(manifest.path)} is a Kustomization, which ${code('-f')} cannot read. Use ${code('-k')} with its folder`
+      const text = prose`${code(manifest.path)} is a Kustomization, which ${code('-f')} cannot read. Use ${code('-k')} with its folder`
       const use = useOf(run, 'filename')
       const argv = use && run.argv.toSpliced(use.index, use.length, '-k', folder[1] ?? '.')
       return withoutRepairs(syntax(text, run.isDestructive ? undefined : argv))
@@ -170,7 +171,7 @@ function fromMistake(run: KubectlRun, mistake: Mistake): SyntaxRepairs | undefin
         const argv = ['kubectl', 'config', 'set-context', '--current', `--namespace=${mistake.value}`]
         return withoutRepairs(
           state(
-            `${code(mistake.value)} is a namespace, not a context. To work in it, set it as the namespace of the current context`,
+            prose`${code(mistake.value)} is a namespace, not a context. To work in it, set it as the namespace of the current context`,
             argv,
           ),
         )
@@ -195,7 +196,7 @@ function fromMistake(run: KubectlRun, mistake: Mistake): SyntaxRepairs | undefin
     case 'unsupported-kind':
       return unsupportedKind(run, mistake.kind)
     case 'other-namespace': {
-      const text = `The manifest names namespace ${code(mistake.own)}, but ${code('-n')} names ${code(run.namespace)}. Use the same namespace in both`
+      const text = prose`The manifest names namespace ${code(mistake.own)}, but ${code('-n')} names ${code(run.namespace)}. Use the same namespace in both`
       return { repairs: [[state(text, withFlag(run, 'namespace', mistake.own))]], otherwise: state(text) }
     }
     case 'timeout':
@@ -203,7 +204,7 @@ function fromMistake(run: KubectlRun, mistake: Mistake): SyntaxRepairs | undefin
     case 'undrainable':
       return withoutRepairs(undrainable(run))
     case 'paused': {
-      const text = `Deployment ${code(mistake.name)} is paused. Resume it first with ${code('kubectl rollout resume')}`
+      const text = prose`Deployment ${code(mistake.name)} is paused. Resume it first with ${code('kubectl rollout resume')}`
       const first = ['kubectl', 'rollout', 'resume', `deployment/${mistake.name}`, ...scopeWords(run)]
       return withoutRepairs({ ...state(text, run.argv), first })
     }
@@ -218,7 +219,7 @@ function fromMistake(run: KubectlRun, mistake: Mistake): SyntaxRepairs | undefin
         state('There is no earlier revision to go back to, because the pod template has never changed'),
       )
     case 'port-in-use': {
-      const text = `Port ${mistake.port} is in use on this machine, perhaps by an earlier ${code(run.name)}. Stop the program that uses it, or choose another port`
+      const text = prose`Port ${mistake.port} is in use on this machine, perhaps by an earlier ${code(run.name)}. Stop the program that uses it, or choose another port`
       return withoutRepairs(state(text))
     }
     default:

@@ -2,6 +2,7 @@ import type { Pod } from '../../../api/generated/types.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { isNotFound, StatusError } from '../../../api/machinery/status-error.ts'
 import { mistakeOf } from '../../../cli/common/mistake.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { code, plain, state } from '../base/advice.ts'
 import { withoutRepairs, type SyntaxRepairs } from '../syntax/diagnosis.ts'
 import { missingObject } from './names.ts'
@@ -23,15 +24,15 @@ export function missingMetrics(run: KubectlRun): SyntaxRepairs | undefined {
   const resource = run.verb === 'top' ? cluster.resourceNamed(run.command.name) : undefined
   const isUnavailable = error instanceof StatusError && error.code === 503
   if (!resource || !(isNotFound(error) || isUnavailable || mistakeOf(error)?.reason === 'no-metrics')) return undefined
-  const needs = `${code('kubectl top')} needs metrics-server`
+  const needs = prose`${code('kubectl top')} needs metrics-server`
   const all = (cluster.snapshot.listOf('APIService.apiregistration.k8s.io') ?? []) as readonly ApiService[]
   const services = all.filter(({ spec }) => spec?.group === 'metrics.k8s.io')
   if (services.length === 0)
-    return withoutRepairs(state(`${needs}, which is not installed. Install it from its published manifest`))
+    return withoutRepairs(state(prose`${needs}, which is not installed. Install it from its published manifest`))
   if (isUnavailable || !services.some(isAvailable))
     return withoutRepairs(
       state(
-        `${needs}, which is installed but does not answer. If its pod has just started, wait until the pod is Ready`,
+        prose`${needs}, which is installed but does not answer. If its pod has just started, wait until the pod is Ready`,
       ),
     )
   const name = run.args[0]?.text
@@ -46,9 +47,9 @@ export function missingMetrics(run: KubectlRun): SyntaxRepairs | undefined {
   if (resource.kind === 'Pod' && objects.length > 0 && !objects.some(runs))
     return withoutRepairs(
       state(
-        `${name ? `Pod ${code(name)}` : `Namespace ${code(namespace)}`} has no running containers. Only running containers have metrics`,
+        prose`${name ? prose`Pod ${code(name)}` : prose`Namespace ${code(namespace)}`} has no running containers. Only running containers have metrics`,
       ),
     )
   const what = name ? code(name) : `these ${plain(resource.plural)}`
-  return withoutRepairs(state(`metrics-server has not measured ${what} yet. Wait a minute, and try again`))
+  return withoutRepairs(state(prose`metrics-server has not measured ${what} yet. Wait a minute, and try again`))
 }

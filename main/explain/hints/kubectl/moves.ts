@@ -1,5 +1,6 @@
 /** Proposes corrections for a word that is in the wrong place. */
 import { takesValue } from '../../../api/machinery/flags/reading.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { code, syntax, type Advice } from '../base/advice.ts'
 import type { KubectlRun } from './run.ts'
 
@@ -23,8 +24,8 @@ function move({ argv, flags }: KubectlRun, from: number, to: number): { line: st
   const moved = argv.toSpliced(from, 1).toSpliced(to, 0, word)
   const use = flags.find(({ index }) => index === from)
   const needsValue = use?.flag && takesValue(use.flag) && (use.length === 2 || use.value === undefined)
-  const place = needsValue ? `before ${code(moved[to + 1] ?? '')}` : `after ${code(moved[to - 1] ?? '')}`
-  return { line: lineOf(moved), advice: syntax(`${code(word)} is in the wrong place. Put it ${place}`, moved) }
+  const place = needsValue ? prose`before ${code(moved[to + 1] ?? '')}` : prose`after ${code(moved[to - 1] ?? '')}`
+  return { line: lineOf(moved), advice: syntax(prose`${code(word)} is in the wrong place. Put it ${place}`, moved) }
 }
 
 /** Equal for equal words, since no word contains a NUL. */

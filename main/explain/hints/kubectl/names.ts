@@ -7,6 +7,7 @@ import { replacements } from '../base/choices.ts'
 import { namesOf, type ClusterState, type DiscoveredResource } from '../base/cluster-state.ts'
 import type { SyntaxRepairs } from '../syntax/diagnosis.ts'
 import { spelling, useOf, withWords } from '../../../api/machinery/flags/reading.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { hasFlag, takesPod, typeWord, type KubectlRun } from './run.ts'
 import { inNamespace } from './namespaces.ts'
 import { namesIn, objectOf, objectsOf } from '../base/resource-objects.ts'
@@ -45,37 +46,37 @@ function misreadWord(run: KubectlRun, resource: DiscoveredResource, name: string
   const at = args.findIndex(({ text }) => text === name)
   const [word, previous, next] = [args[at], args[at - 1], args[at + 1]]
   if (!word) return []
-  const taken = `kubectl took ${code(name)} as the name of ${withArticle(resource.kind)}`
-  const instead = (remedy: string, ...words: string[]): Advice =>
-    syntax(`${taken}. ${remedy}`, argv.toSpliced(word.index, 1, ...words))
+  const taken = prose`kubectl took ${code(name)} as the name of ${withArticle(resource.kind)}`
+  const instead = (remedy: Prose, ...words: string[]): Advice =>
+    syntax(prose`${taken}. ${remedy}`, argv.toSpliced(word.index, 1, ...words))
   const found: Advice[] = []
   const type = cluster.resourceNamed(name)
   if (type && next && at === 0) {
     const target = type === resource ? next.text : `${name}/${next.text}`
     found.push(
-      syntax(`${taken}. Write ${code(target)} instead`, argv.toSpliced(next.index, 1).with(word.index, target)),
+      syntax(prose`${taken}. Write ${code(target)} instead`, argv.toSpliced(next.index, 1).with(word.index, target)),
     )
   }
   if (type && previous && at === 1 && run.verb === 'get' && type !== resource && type.kind !== 'Namespace')
     found.push(
       syntax(
-        `${taken}. To list several types, join them with a comma`,
+        prose`${taken}. To list several types, join them with a comma`,
         argv.toSpliced(word.index, 1).with(previous.index, `${previous.text},${name}`),
       ),
     )
   if (/^[\w./-]+!?=[\w.,=/!-]*$/.test(name) && hasFlag(run, 'selector'))
-    found.push(instead(`To select by label, put ${code('-l')} before it`, '-l', name))
+    found.push(instead(prose`To select by label, put ${code('-l')} before it`, '-l', name))
   if (hasFlag(run, 'output') && [...objectFormats, 'wide'].includes(name.replace(/=.*/s, '')))
-    found.unshift(instead(`To choose an output format, put ${code('-o')} before it`, '-o', name))
+    found.unshift(instead(prose`To choose an output format, put ${code('-o')} before it`, '-o', name))
   const flag = declared.find((each) => [each.name, each.short].includes(name.replace(/=.*/s, '')))
   if (flag)
     found.unshift(
       instead(
-        `Did you mean the flag ${code(spelling(flag))}?`,
+        prose`Did you mean the flag ${code(spelling(flag))}?`,
         `${flag.name.length > 1 && name.startsWith(flag.name) ? '--' : '-'}${name}`,
       ),
     )
-  if (name === 'all' && run.verb === 'get') found.push(instead(`To list all namespaces, use ${code('-A')}`, '-A'))
+  if (name === 'all' && run.verb === 'get') found.push(instead(prose`To list all namespaces, use ${code('-A')}`, '-A'))
   return found.slice(0, 1)
 }
 
@@ -84,18 +85,18 @@ function otherKinds(
   resource: DiscoveredResource,
   namespace: string,
   name: string,
-): { repairs: Advice[]; fact: string | undefined } {
+): { repairs: Advice[]; fact: Prose | undefined } {
   const kinds = kindsWith(run.cluster, namespace, name).filter(({ kind }) => kind !== 'Namespace')
   const workloads = kinds.filter(({ kind }) => workloadKinds.some((each) => each === kind))
   const typed = run.args[0]?.text.split('/')[0] ?? ''
   const nearKinds = kinds.filter((each) => nearestNames(typed, namesOf(each)).length > 0)
   const isAboutPods = resource.kind === 'Pod' || workloadKinds.some((each) => each === resource.kind)
   const likely = nearKinds.length > 0 || !isAboutPods ? nearKinds : workloads
-  const factOf = (each: DiscoveredResource): string =>
-    `${code(name)} is ${withArticle(each.kind)}, not ${withArticle(resource.kind)}`
+  const factOf = (each: DiscoveredResource): Prose =>
+    prose`${code(name)} is ${withArticle(each.kind)}, not ${withArticle(resource.kind)}`
   const repairs = likely.flatMap((each) => {
     const argv = retargeted(run, name, each)
-    return argv ? [state(`${factOf(each)}. Refer to it as ${code(`${typeWord(each)}/${name}`)}`, argv)] : []
+    return argv ? [state(prose`${factOf(each)}. Refer to it as ${code(`${typeWord(each)}/${name}`)}`, argv)] : []
   })
   const first = workloads[0] ?? kinds[0]
   return { repairs, fact: first && factOf(first) }
@@ -116,17 +117,16 @@ export function missingObject(
   name: string,
 ): SyntaxRepairs {
   const { cluster, argv, end } = run
-  const problem = `There is no ${plain(resource.kind)} ${code(name)}${resource.namespaced ? ` in namespace ${code(namespace)}` : ''}`
+  const problem = prose`There is no ${plain(resource.kind)} ${code(name)}${resource.namespaced ? prose` in namespace ${code(namespace)}` : ''}`
   const misread = misreadWord(run, resource, name)
   if (run.isDestructive) {
     const list = `kubectl get ${resource.plural}${resource.namespaced ? ' -A' : ''}`
     return {
       repairs: [misread.filter(({ argv: words }) => !words?.includes('-l'))],
-      otherwise: state(`${problem}. Run ${code(list)} to see which ones exist`),
+      otherwise: state(prose`${problem}. Run ${code(list)} to see which ones exist`),
     }
   }
-  const renamed = (text: string, to: string): Advice[] =>
-    replacements(argv, name, to).map((words) => state(text, words))
+  const renamed = (text: Prose, to: string): Advice[] => replacements(argv, name, to).map((words) => state(text, words))
   const elsewhere = objectsOf(cluster.snapshot, resource)
     .filter(({ metadata }) => metadata.name === name)
     .map(({ metadata }) => metadata.namespace ?? '')
@@ -138,22 +138,22 @@ export function missingObject(
       ? []
       : [
           syntax(
-            `Everything after ${code('--')} goes to the container. Put ${code('-n')} before ${code('--')}`,
+            prose`Everything after ${code('--')} goes to the container. Put ${code('-n')} before ${code('--')}`,
             argv.toSpliced(behindDashes, 2).toSpliced(end, 0, ...argv.slice(behindDashes, behindDashes + 2)),
           ),
         ]
   const moved = elsewhere.map((each) =>
-    inNamespace(run, `${plain(resource.kind)} ${code(name)} is in namespace ${code(each)}`, each),
+    inNamespace(run, prose`${plain(resource.kind)} ${code(name)} is in namespace ${code(each)}`, each),
   )
   const typos = nearestNames(name, namesIn(cluster.snapshot, resource, namespace)).flatMap((each) =>
-    renamed(`${problem}. ${didYouMean(each)}`, each),
+    renamed(prose`${problem}. ${didYouMean(each)}`, each),
   )
   const kinds = otherKinds(run, resource, namespace, name)
   const pods = resource.kind === 'Pod' ? similarPods(run, namespace, name) : []
   const fullName =
     only(pods) === undefined
       ? []
-      : renamed(`${problem}. Use the pod's full name, ${code(pods[0] ?? '')}`, pods[0] ?? '')
+      : renamed(prose`${problem}. Use the pod's full name, ${code(pods[0] ?? '')}`, pods[0] ?? '')
   const owners =
     useOf(run, 'namespace') || !takesPod(run)
       ? []
@@ -169,7 +169,7 @@ export function missingObject(
     return words
       ? [
           state(
-            `${code(name)} is ${withArticle(kind)} in namespace ${code(home)}. Refer to it as ${code(`${typeWord(type)}/${name}`)}, and add ${code(`-n ${home}`)}`,
+            prose`${code(name)} is ${withArticle(kind)} in namespace ${code(home)}. Refer to it as ${code(`${typeWord(type)}/${name}`)}, and add ${code(`-n ${home}`)}`,
             withWords({ ...run, argv: words }, '-n', home),
           ),
         ]
@@ -184,18 +184,18 @@ export function missingObject(
     ),
   ])
   const farFact =
-    home && home !== namespace && `The pods whose names begin with ${code(name)} are in namespace ${code(home)}`
+    home && home !== namespace && prose`The pods whose names begin with ${code(name)} are in namespace ${code(home)}`
   const farPods = farFact && !takesPod(run) ? [inNamespace(run, farFact, home)] : []
   const names = namesIn(cluster.snapshot, resource, namespace)
   const facts = [
     elsewhere.length > 0 &&
-      `${plain(resource.kind)} ${code(name)} is in ${elsewhere.length > 1 ? 'namespaces' : 'namespace'} ${listOf(elsewhere)}, not in ${code(namespace)}. Choose the namespace with ${code('-n')}`,
+      prose`${plain(resource.kind)} ${code(name)} is in ${elsewhere.length > 1 ? 'namespaces' : 'namespace'} ${listOf(elsewhere)}, not in ${code(namespace)}. Choose the namespace with ${code('-n')}`,
     pods.length > 0 &&
-      `${problem}. These pods have generated names, so use a full name such as ${listOf(pods.slice(0, 2), 'or')}`,
+      prose`${problem}. These pods have generated names, so use a full name such as ${listOf(pods.slice(0, 2), 'or')}`,
     kinds.fact,
-    farFact && `${farFact}. Use a pod's full name, and add ${code(`-n ${home}`)}`,
+    farFact && prose`${farFact}. Use a pod's full name, and add ${code(`-n ${home}`)}`,
     names.length > 0 &&
-      `${problem}. ${names.length > 1 ? `The existing ones are ${listOf(names, 'and', 4)}` : `The only one is ${listOf(names)}`}`,
+      prose`${problem}. ${names.length > 1 ? prose`The existing ones are ${listOf(names, 'and', 4)}` : prose`The only one is ${listOf(names)}`}`,
   ]
   const byPod = takesPod(run) ? [kinds.repairs, fullName] : [fullName, kinds.repairs]
   const isListing = resource.kind === 'Pod' && pods.length > 1 && run.verb === 'get'
@@ -204,7 +204,7 @@ export function missingObject(
     certain: only(misplaced) ?? only(misread) ?? only(moved) ?? only(typos),
     otherwise: state(
       facts.find((fact) => typeof fact === 'string') ??
-        `${problem}. There are no ${plain(resource.plural)} ${resource.namespaced ? 'in that namespace' : 'in the cluster'} at all`,
+        prose`${problem}. There are no ${plain(resource.plural)} ${resource.namespaced ? 'in that namespace' : 'in the cluster'} at all`,
     ),
   }
 }

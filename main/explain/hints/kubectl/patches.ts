@@ -3,6 +3,7 @@ import { DecodeError, parseJson } from '../../../api/machinery/codec/json.ts'
 import { parseYaml } from '../../../api/machinery/codec/yaml.ts'
 import { useOf, withFlag } from '../../../api/machinery/flags/reading.ts'
 import type { RejectedWrite } from '../../../control-plane/apiserver/registry/rejected-write.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { containersOf } from '../../objects/relations/pod-template.ts'
 import { code, listOf, only, plain, state, syntax, withoutState, type Advice } from '../base/advice.ts'
 import type { DiscoveredResource } from '../base/cluster-state.ts'
@@ -23,20 +24,20 @@ function unparsed(run: KubectlRun, text: string): SyntaxRepairs | undefined {
     return withoutRepairs(
       syntax(
         run.typedWords.some((word) => word.text.includes(`'${text}'`))
-          ? `A patch that starts with ${code('{')} must be JSON. Put its keys and its strings in double quotes`
+          ? prose`A patch that starts with ${code('{')} must be JSON. Put its keys and its strings in double quotes`
           : 'The patch must be JSON, with its keys in double quotes. Put single quotes around the whole patch, so that the shell keeps the double quotes',
       ),
     )
   const open = text.split('{').length - text.split('}').length
   if (open > 0) {
-    const lacking = `The patch is missing ${open === 1 ? 'a closing brace' : `${open} closing braces`}. Add ${code('}'.repeat(open))} at the end`
+    const lacking = prose`The patch is missing ${open === 1 ? 'a closing brace' : `${open} closing braces`}. Add ${code('}'.repeat(open))} at the end`
     return offering(run, syntax(lacking), 'patch', text + '}'.repeat(open))
   }
   if (isJson) return withoutRepairs(syntax('The patch is not valid JSON. Check its quotes, commas and brackets'))
   const lacksComma = /(?<=\{.*: +[^\s,:{[]+)(?= +([\w./-]+): )/g
   const [, key] = [...text.matchAll(lacksComma)][0] ?? []
   if (key) {
-    const advice = syntax(`Between braces, YAML needs a comma between two fields. Put one before ${code(key)}`)
+    const advice = syntax(prose`Between braces, YAML needs a comma between two fields. Put one before ${code(key)}`)
     return offering(run, advice, 'patch', text.replace(lacksComma, ','))
   }
   const lines = text.split('\n')
@@ -48,8 +49,8 @@ function unparsed(run: KubectlRun, text: string): SyntaxRepairs | undefined {
   return withoutRepairs(
     syntax(
       line
-        ? `The patch is not valid YAML near ${code(line)}. Check the indentation, colons and commas there`
-        : `The patch is not valid YAML. On one line, put each nested object in braces, as in ${code('a: {b: 1, c: 2}')}`,
+        ? prose`The patch is not valid YAML near ${code(line)}. Check the indentation, colons and commas there`
+        : prose`The patch is not valid YAML. On one line, put each nested object in braces, as in ${code('a: {b: 1, c: 2}')}`,
     ),
   )
 }
@@ -64,7 +65,7 @@ function besideContainer({ entries }: Document): Advice | undefined {
   const field = entries.find(({ parent, key }) => parent === pod && /^(?:resources|securityContext)$/.test(key))
   if (!name || !field) return undefined
   return syntax(
-    `In the patch, ${code(field.key)} is beside ${code('containers')}, so it is for the whole pod and not for container ${code(name.node.text)}. Indent it as far as ${code('name')}`,
+    prose`In the patch, ${code(field.key)} is beside ${code('containers')}, so it is for the whole pod and not for container ${code(name.node.text)}. Indent it as far as ${code('name')}`,
   )
 }
 
@@ -76,7 +77,7 @@ export function wrongPatch(run: KubectlRun, resource: DiscoveredResource): Synta
   if (/^[^{[\n]*\\n/.test(text) && !text.includes('\n'))
     return withoutRepairs(
       syntax(
-        `The shell passes ${code('\\n')} on as two characters, not as a line break. Write the patch as JSON, or on several lines`,
+        prose`The shell passes ${code('\\n')} on as two characters, not as a line break. Write the patch as JSON, or on several lines`,
       ),
     )
   let patch: unknown
@@ -94,31 +95,34 @@ export function wrongPatch(run: KubectlRun, resource: DiscoveredResource): Synta
       'patch',
       text.replace(/(?<=(?:^|[{,] *)[\w./-]+):(?=\S)/g, ': '),
     )
-  const retyped = (sentence: string, to: string): SyntaxRepairs => offering(run, syntax(sentence), 'type', to)
+  const retyped = (sentence: Prose, to: string): SyntaxRepairs => offering(run, syntax(sentence), 'type', to)
   if (Array.isArray(patch))
     return type === 'json'
       ? undefined
-      : retyped(`This patch is a list of operations, which makes it a JSON patch. Add ${code('--type=json')}`, 'json')
+      : retyped(
+          prose`This patch is a list of operations, which makes it a JSON patch. Add ${code('--type=json')}`,
+          'json',
+        )
   if (type === 'json')
     return retyped(
-      `${code('--type=json')} expects a list of operations, but this is a merge patch. Use ${code('--type=merge')}`,
+      prose`${code('--type=json')} expects a list of operations, but this is a merge patch. Use ${code('--type=merge')}`,
       'merge',
     )
   if (type === 'strategic' && !resource.builtIn)
-    return retyped(`Custom resources do not support the default patch type. Add ${code('--type=merge')}`, 'merge')
+    return retyped(prose`Custom resources do not support the default patch type. Add ${code('--type=merge')}`, 'merge')
   const apiVersion = [resource.group, resource.version].filter(Boolean).join('/')
   const document = examine(run.cluster, [JSON.stringify({ apiVersion, kind: resource.kind, ...(patch as object) })])
   const unspaced = unspacedKeys(document).filter(({ key }) => !text.includes(`"${key}"`))
   if (unspaced[0])
     return offering(
       run,
-      syntax(`In the patch, ${unspaced[0].text}`),
+      syntax(prose`In the patch, ${unspaced[0].text}`),
       'patch',
       unspaced.reduce((result, { key }) => result.replace(key, () => key.replace(':', ': ')), text),
     )
   const problem = document.problems.find(({ key }) => !key.startsWith('$'))
   const advice = problem
-    ? syntax(`In the patch, ${(misspelling(document, problem) ?? schemaProblem(document, problem)).text}`)
+    ? syntax(prose`In the patch, ${(misspelling(document, problem) ?? schemaProblem(document, problem)).text}`)
     : besideContainer(document)
   return advice && withoutRepairs(advice)
 }
@@ -135,9 +139,9 @@ export function unknownContainer(
   if (!text || !old || !added || names.length === 0) return undefined
   const advice = withoutState(
     state(
-      `${plain(kind)} ${code(old.metadata.name)} has no container ${code(added.name)}, so the patch would add one. Use the name ${listOf(names, 'or')}`,
+      prose`${plain(kind)} ${code(old.metadata.name)} has no container ${code(added.name)}, so the patch would add one. Use the name ${listOf(names, 'or')}`,
     ),
-    `A patch finds a container by its ${code('name')}, and adds one if no name matches. Use the name of an existing container`,
+    prose`A patch finds a container by its ${code('name')}, and adds one if no name matches. Use the name of an existing container`,
   )
   const meant = only(names)
   if (!meant) return withoutRepairs(advice)

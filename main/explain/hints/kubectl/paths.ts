@@ -9,6 +9,7 @@ import { useOf, withFlag, type FlagUse } from '../../../api/machinery/flags/read
 import { resourceIn, type KubectlRun } from './run.ts'
 import type { ConfigMap } from '../../../api/generated/types.ts'
 import { nearestNames } from '../../../api/machinery/nearest-name.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { objectOf } from '../base/resource-objects.ts'
 
 type Nodes = JsonPathTemplate['nodes']
@@ -73,22 +74,22 @@ function explain(
   root: Shape,
   item: Shape,
   end: DeadEnd,
-): { readonly text: string; readonly fixed: string[] } {
+): { readonly text: Prose; readonly fixed: string[] } {
   const { field, before, shape, key } = end
   if (shape === root && root !== item && item.is === 'object' && item.fields.has(field))
     return {
-      text: `Without a name, kubectl returns a list of objects. Start the path with ${code('.items[*]')}`,
+      text: prose`Without a name, kubectl returns a list of objects. Start the path with ${code('.items[*]')}`,
       fixed: [template.replace(/\{\.?(?=\w)(?!end\b|range\b|items\b)/g, '{.items[*].')],
     }
   if (field === 'items' && shape === item)
     return {
-      text: `kubectl reads this path from a single ${kind}, which has no ${code('.items')}. Remove ${code('.items')} from the path`,
+      text: prose`kubectl reads this path from a single ${kind}, which has no ${code('.items')}. Remove ${code('.items')} from the path`,
       fixed: [template.replace(/\.?items(?:\[[^\]]*\])?/g, '')],
     }
   if (shape.is === 'list') {
     const list = before.split('.').at(-1) ?? ''
     return {
-      text: `${code(before)} is a list. Put ${code('[*]')} or an index after it`,
+      text: prose`${code(before)} is a list. Put ${code('[*]')} or an index after it`,
       fixed: [template.replaceAll(`${list}.`, `${list}[*].`)],
     }
   }
@@ -96,28 +97,31 @@ function explain(
     const escaped = (dotted: string): string => dotted.replaceAll('.', '\\.')
     const whole = /^[^{},\s]*/.exec(template.slice(template.indexOf(`${key}.${field}`)))?.[0] ?? ''
     return {
-      text: `A dot inside a key needs a backslash before it. Write ${code(escaped(whole))}`,
+      text: prose`A dot inside a key needs a backslash before it. Write ${code(escaped(whole))}`,
       fixed: [template.replace(whole, escaped)],
     }
   }
-  const problem = `${before ? code(before) : withArticle(kind).replace(/^a/, 'A')} has no field ${code(field)}`
+  const problem = prose`${before ? code(before) : withArticle(kind).replace(/^a/, 'A')} has no field ${code(field)}`
   if (shape.is !== 'object') return { text: problem, fixed: [] }
   const meant = only(nearestNames(field, shape.fields.keys()))
   if (meant)
     return {
-      text: `${problem}. ${didYouMean(meant)}`,
+      text: prose`${problem}. ${didYouMean(meant)}`,
       fixed: [template.replaceAll(`.${field}`, `.${meant}`), ...edits(template, field, meant)],
     }
   const below = pathsTo(shape, field).map((path) => path.replaceAll('[]', '[*]'))
   const usual =
     only(below) ?? only(below.filter((path) => /^\.(?:metadata|spec\.(?:template\.spec\.)?containers)\b/.test(path)))
   if (usual)
-    return { text: `${problem}. Use the path ${code(before + usual)}`, fixed: edits(template, field, usual.slice(1)) }
+    return {
+      text: prose`${problem}. Use the path ${code(before + usual)}`,
+      fixed: edits(template, field, usual.slice(1)),
+    }
   const [home] = pathsTo(item, field).map((path) => path.replaceAll('[]', '[*]'))
   const start = before.replace(/^\.items\[\]/, '')
   if (home && !start.includes('['))
-    return { text: `${problem}. Use the path ${code(home)}`, fixed: [template.replace(`${start}.${field}`, home)] }
-  return { text: `${problem}. Its fields are ${listOf([...shape.fields.keys()], 'and', 6)}`, fixed: [] }
+    return { text: prose`${problem}. Use the path ${code(home)}`, fixed: [template.replace(`${start}.${field}`, home)] }
+  return { text: prose`${problem}. Its fields are ${listOf([...shape.fields.keys()], 'and', 6)}`, fixed: [] }
 }
 
 function compiled(use: FlagUse): { readonly nodes: Nodes; readonly isPerItem: boolean } | undefined {
@@ -150,7 +154,7 @@ export function brokenTemplate(run: KubectlRun): SyntaxRepairs | undefined {
       repairs: [
         [
           syntax(
-            `A space separates the template from ${code('jsonpath')}. Write it directly after ${code('jsonpath=')}`,
+            prose`A space separates the template from ${code('jsonpath')}. Write it directly after ${code('jsonpath=')}`,
             run.argv.toSpliced(last, 2, `${run.argv[last]}=${next}`),
           ),
         ],
@@ -163,7 +167,7 @@ export function brokenTemplate(run: KubectlRun): SyntaxRepairs | undefined {
     }
   const count = (character: string): number => value.split(character).length
   if (count('{') > count('}')) {
-    const text = `A ${code('{')} in the JSONPath template is not closed. Add the missing ${code('}')}`
+    const text = prose`A ${code('{')} in the JSONPath template is not closed. Add the missing ${code('}')}`
     return { repairs: [[syntax(text, withFlag(run, 'output', `${value}}`))]], otherwise: syntax(text) }
   }
   if (/\{\\[nt]\}/.test(value)) {
@@ -176,7 +180,7 @@ export function brokenTemplate(run: KubectlRun): SyntaxRepairs | undefined {
   return {
     repairs: [],
     otherwise: syntax(
-      `kubectl cannot read the JSONPath template. Write it like ${code(`'{.items[*].metadata.name}'`)}`,
+      prose`kubectl cannot read the JSONPath template. Write it like ${code(`'{.items[*].metadata.name}'`)}`,
     ),
   }
 }
@@ -190,7 +194,7 @@ function wrongKey(run: KubectlRun, object: unknown, nodes: Nodes): Advice[] {
       if (step.type !== 'field' || !isObject(value)) return []
       const isMap = Object.values(value).every((each) => typeof each === 'string')
       const meant = isMap && !(step.name in value) ? only(nearestNames(step.name, Object.keys(value))) : undefined
-      const text = `There is no key ${code(step.name)}. ${didYouMean(meant ?? '')}`
+      const text = prose`There is no key ${code(step.name)}. ${didYouMean(meant ?? '')}`
       if (meant)
         return edits(template, step.name, meant.replaceAll('.', '\\.')).map((each) => ({
           topic: 'cluster',
@@ -236,7 +240,7 @@ export function wrongPath(run: KubectlRun): SyntaxRepairs | undefined {
     if (wanted && known.length > 0 && !known.includes(wanted))
       return {
         repairs: [],
-        otherwise: state(`${code('.data')} has no key ${code(wanted)}. Use ${listOf(known, 'or')}`),
+        otherwise: state(prose`${code('.data')} has no key ${code(wanted)}. Use ${listOf(known, 'or')}`),
       }
   }
   return undefined

@@ -7,6 +7,7 @@ import { code, didYouMean, listOf, only, state, syntax, type Advice } from '../b
 import { diagnosed } from '../base/finding-advice.ts'
 import { nameInPod } from '../base/service-names.ts'
 import { useOf, withFlag, without, withWords } from '../../../api/machinery/flags/reading.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { workloadOf } from '../base/owners.ts'
 import { firstOf } from '../base/first-of.ts'
 import { takesPod, type KubectlRun } from './run.ts'
@@ -27,11 +28,13 @@ export function podOf(run: KubectlRun): Pod | undefined {
 }
 
 function endedEphemeral(run: KubectlRun, name: string, statuses: readonly ContainerStatus[]): Advice {
-  const problem = `Container ${code(name)} has ended, and an ephemeral container never restarts`
+  const problem = prose`Container ${code(name)} has ended, and an ephemeral container never restarts`
   const running = statuses.findLast((each) => each.state?.running)?.name
   return running
-    ? state(`${problem}. Use ${code(running)}, which is running`, withFlag(run, 'container', running))
-    : state(`${problem}. Add another with ${code('kubectl debug')}, and end that command with ${code('-- sleep 3600')}`)
+    ? state(prose`${problem}. Use ${code(running)}, which is running`, withFlag(run, 'container', running))
+    : state(
+        prose`${problem}. Add another with ${code('kubectl debug')}, and end that command with ${code('-- sleep 3600')}`,
+      )
 }
 
 function notRunning(run: KubectlRun, pod: Pod): Advice | undefined {
@@ -49,7 +52,7 @@ function notRunning(run: KubectlRun, pod: Pod): Advice | undefined {
   const previous = useOf(run, 'previous')
   if (previous && status && !status.lastState?.terminated)
     return state(
-      `Container ${code(status.name)} has not restarted, so it has no previous log. Leave out ${code(previous.text)}`,
+      prose`Container ${code(status.name)} has not restarted, so it has no previous log. Leave out ${code(previous.text)}`,
       without(run, previous),
     )
   if (status?.state?.running) return undefined
@@ -64,14 +67,18 @@ function notRunning(run: KubectlRun, pod: Pod): Advice | undefined {
   if (found) return found
   if (waitsFor)
     return state(
-      `Pod ${code(name)} is still waiting for its init container ${code(waitsFor.name)}. Check that container's log`,
+      prose`Pod ${code(name)} is still waiting for its init container ${code(waitsFor.name)}. Check that container's log`,
       argv,
     )
   if (hasEnded)
-    return state(`Pod ${code(name)} has finished, so nothing runs in it. A pod runs only as long as its command does`)
-  const container = `Container ${code(chosen ?? '')}`
+    return state(
+      prose`Pod ${code(name)} has finished, so nothing runs in it. A pod runs only as long as its command does`,
+    )
+  const container = prose`Container ${code(chosen ?? '')}`
   return state(
-    status?.state?.terminated ? `${container} has ended` : `${container} is not running yet. Wait for it to start`,
+    status?.state?.terminated
+      ? prose`${container} has ended`
+      : prose`${container} is not running yet. Wait for it to start`,
   )
 }
 
@@ -99,35 +106,35 @@ function missingProgram(run: KubectlRun): Advice | undefined {
   if (!missing?.programs) return undefined
   if (/[\s|;]/.test(command))
     return syntax(
-      `${code(command)} was taken as the name of one program. To run a command line, put ${code('sh -c')} before it`,
+      prose`${code(command)} was taken as the name of one program. To run a command line, put ${code('sh -c')} before it`,
       argv.toSpliced(end + 1, 0, 'sh', '-c'),
     )
   if (command.startsWith('-'))
     return syntax(
-      `${code(command)} was taken as the container's command. Put it before ${code('--')}`,
+      prose`${code(command)} was taken as the container's command. Put it before ${code('--')}`,
       argv.with(end, command).with(end + 1, '--'),
     )
   const programs = missing.programs()
-  const problem = `The container's image does not have ${code(command)}`
+  const problem = prose`The container's image does not have ${code(command)}`
   const name = baseName(command)
   const others = otherContainers(run)
   if (shells.includes(name)) {
     const shell = shells.find((each) => programs.includes(each))
     return shell
-      ? state(`${problem}. Use ${code(shell)} instead`, argv.with(end + 1, shell))
-      : state(`${problem} or any other shell. Use ${code('kubectl debug')} to add a container that has one`)
+      ? state(prose`${problem}. Use ${code(shell)} instead`, argv.with(end + 1, shell))
+      : state(prose`${problem} or any other shell. Use ${code('kubectl debug')} to add a container that has one`)
   }
   const near = programs.includes(name) ? name : only(nearestNames(name, programs))
-  if (near && name.length > 2) return state(`${problem}. ${didYouMean(near)}`, argv.with(end + 1, near))
+  if (near && name.length > 2) return state(prose`${problem}. ${didYouMean(near)}`, argv.with(end + 1, near))
   if (others.length > 0)
     return state(
-      `The pod's first container does not have ${code(command)}. Use ${code('-c')} to choose container ${listOf(others, 'or')}`,
+      prose`The pod's first container does not have ${code(command)}. Use ${code('-c')} to choose container ${listOf(others, 'or')}`,
     )
   const other = { curl: 'wget', wget: 'curl', dig: 'nslookup' }[name]
   return state(
     other && programs.includes(other)
-      ? `${problem}. Use ${code(other)} instead`
-      : `${problem}. A container can run only the programs that are in its image`,
+      ? prose`${problem}. Use ${code(other)} instead`
+      : prose`${problem}. A container can run only the programs that are in its image`,
   )
 }
 
@@ -138,7 +145,7 @@ function endedUnderExec(run: KubectlRun, pod: Pod): Advice | undefined {
   const ended = status?.state?.terminated ?? status?.lastState?.terminated
   if (run.verb !== 'exec' || run.exitCode !== killed || !ended) return undefined
   return run.now - Date.parse(ended.finishedAt ?? '') < justNowMs
-    ? state(`Container ${code(chosen ?? '')} exited with code ${ended.exitCode}, which also ended your command`)
+    ? state(prose`Container ${code(chosen ?? '')} exited with code ${ended.exitCode}, which also ended your command`)
     : undefined
 }
 
@@ -151,7 +158,7 @@ export function placeholderLog(run: KubectlRun): Advice | undefined {
   const container = pod?.spec?.containers.find((each) => chosen === undefined || each.name === chosen)
   if (!pod || !container || !runsPlaceholder(pod, snapshot, [container])) return undefined
   return state(
-    `Image ${code(container.image ?? '')} runs as a placeholder, so its log does not have the real program's output`,
+    prose`Image ${code(container.image ?? '')} runs as a placeholder, so its log does not have the real program's output`,
   )
 }
 
@@ -180,14 +187,14 @@ export function silentContainer(run: KubectlRun): Advice | undefined {
   const other = only(others)
   if (others.length > 0)
     return state(
-      `kubectl showed the log of the pod's first container, which is empty. Use ${code('-c')} to choose container ${listOf(others, 'or')}`,
+      prose`kubectl showed the log of the pod's first container, which is empty. Use ${code('-c')} to choose container ${listOf(others, 'or')}`,
       other ? withFlag(run, 'container', other) : undefined,
     )
   const isBareShell = run.argv.length === run.end + 2 && shells.includes(baseName(run.argv.at(-1) ?? ''))
   const hasInput = run.flags.some(({ text }) => /^(?:-\w*i|--stdin)/.test(text))
   return run.verb === 'exec' && isBareShell && !hasInput
     ? syntax(
-        `The shell got no input, so it ended at once. Add ${code('-it')} to connect it to your terminal`,
+        prose`The shell got no input, so it ended at once. Add ${code('-it')} to connect it to your terminal`,
         withWords(run, '-it'),
       )
     : undefined

@@ -1,4 +1,5 @@
 import { read } from '../../../api/machinery/flags/reading.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { code, syntax } from '../base/advice.ts'
 import type { SyntaxRepairs } from '../syntax/diagnosis.ts'
 import type { KubectlRun } from './run.ts'
@@ -26,9 +27,9 @@ export function unquotedValue({ root, typedWords, end, argv }: KubectlRun): Synt
     const isWhole = flag.name === 'schedule' ? count === 4 : count > 0 && count < typed.args.length
     // Another pair needs a flag of its own.
     if (!isWhole || rest.some((word) => word.includes(isDocument ? "'" : '='))) continue
-    const files = end === typed.end ? '' : `, and replaced ${code('*')} with file names`
+    const files = end === typed.end ? '' : prose`, and replaced ${code('*')} with file names`
     const certain = syntax(
-      `The shell split the value of ${code(`--${flag.name}`)} at its spaces${files}. Put the value in ${isDocument ? 'single ' : ''}quotes`,
+      prose`The shell split the value of ${code(`--${flag.name}`)} at its spaces${files}. Put the value in ${isDocument ? 'single ' : ''}quotes`,
       words.toSpliced(last, count + 1, [parts[last], ...rest].join(' ')),
     )
     return { repairs: [[certain]], certain, otherwise: syntax(certain.text) }

@@ -6,6 +6,7 @@ import { failureIn } from '../../../api/machinery/typed-failure.ts'
 import type { ClientRefusal } from '../../../control-plane/apiserver/pipeline/client-refusal.ts'
 import { rejectedWriteOf } from '../../../control-plane/apiserver/registry/rejected-write.ts'
 import { causeOf } from '../../../kernel/failure-cause.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { code, plain, state, syntax, type Advice } from '../base/advice.ts'
 import { replacements } from '../base/choices.ts'
 import type { DiscoveredResource } from '../base/cluster-state.ts'
@@ -50,27 +51,28 @@ function manifestFor({ manifests }: KubectlRun, resource: DiscoveredResource, na
 }
 
 function alreadyExists(run: KubectlRun, resource: DiscoveredResource, namespace: string, name: string): Advice {
-  const fact = `${plain(resource.kind)} ${code(name)} already exists${namespace ? ` in namespace ${code(namespace)}` : ''}`
+  const fact = prose`${plain(resource.kind)} ${code(name)} already exists${namespace ? prose` in namespace ${code(namespace)}` : ''}`
   const [command] = run.path
   if (run.name === 'kubectl create' && command)
     return state(
-      `${fact}. To update it from the file, use ${code('kubectl apply')}`,
+      prose`${fact}. To update it from the file, use ${code('kubectl apply')}`,
       run.argv.with(command.index, 'apply'),
     )
   const object = objectOf(run.cluster.snapshot, resource, namespace, name)
-  if (object?.metadata.deletionTimestamp) return state(`${fact}, and is still being deleted. Wait until it is gone`)
+  if (object?.metadata.deletionTimestamp)
+    return state(prose`${fact}, and is still being deleted. Wait until it is gone`)
   if (run.verb === 'expose') {
     const remove = ['kubectl', 'delete', 'service', name, ...scopeWords(run)].join(' ')
     return state(
-      `${fact}. To replace it, run ${code(remove)} first. To add a second Service, choose its name with ${code('--name')}`,
+      prose`${fact}. To replace it, run ${code(remove)} first. To add a second Service, choose its name with ${code('--name')}`,
     )
   }
-  if (resource.kind === 'Namespace') return state(`${fact}. You can use it as it is`)
+  if (resource.kind === 'Namespace') return state(prose`${fact}. You can use it as it is`)
   const change =
     object && !controllerOf(object)
-      ? `, or change the existing one with ${code(`kubectl edit ${resource.singular} ${name}`)}`
+      ? prose`, or change the existing one with ${code(`kubectl edit ${resource.singular} ${name}`)}`
       : ''
-  return state(`${fact}. Choose another name${change}`)
+  return state(prose`${fact}. Choose another name${change}`)
 }
 
 function invalid(run: KubectlRun, resource: DiscoveredResource, { error, info }: Refusal): SyntaxRepairs | undefined {
@@ -84,7 +86,7 @@ function invalid(run: KubectlRun, resource: DiscoveredResource, { error, info }:
   const allocated = cause?.field
     ? ((manifest && allocatedField(run.cluster, cause, manifest.value)) ?? {
         field: cause.field,
-        text: `${code(cause.field)} is not valid. ${serverSays(plain(cause.message ?? ''))}`,
+        text: prose`${code(cause.field)} is not valid. ${serverSays(plain(cause.message ?? ''))}`,
       })
     : undefined
   const found: InvalidField | undefined = write ? invalidField(run.cluster, resource, write) : allocated

@@ -1,5 +1,6 @@
 import { apiVersionOf } from '../../../api/kinds/kind.ts'
 import { useOf } from '../../../api/machinery/flags/reading.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { remedyOf, remedyTypes } from '../../diagnosis/remedies/table.ts'
 import { typeName } from '../../objects/relations/object-reader.ts'
 import { code, plain, state, type Advice } from '../base/advice.ts'
@@ -27,8 +28,8 @@ export function remedyAdvice(run: KubectlRun): Advice | undefined {
       )
       if (!remedy) continue
       // The table marks names with backticks, and the rest of a name is escaped like any other.
-      const text = `${remedy.lack} ${remedy.offer}`.slice(0, -1).split('`').map(plain).join('`')
-      return state(`${plain(resource.kind)} ${code(object.metadata.name)} is waiting. ${text}`)
+      const text = prose`${remedy.lack} ${remedy.offer}`.slice(0, -1).split('`').map(plain).join('`')
+      return state(prose`${plain(resource.kind)} ${code(object.metadata.name)} is waiting. ${text}`)
     }
   }
   return undefined

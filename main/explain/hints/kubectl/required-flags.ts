@@ -4,6 +4,7 @@ import { code, listOf, plain, state, syntax, type Advice } from '../base/advice.
 import type { SyntaxRepairs } from '../syntax/diagnosis.ts'
 import { helpOf } from '../syntax/flags.ts'
 import { flagWords, spelling, useOf, withFlag, without, withWords } from '../../../api/machinery/flags/reading.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { nameIn, resourceIn, type KubectlRun } from './run.ts'
 import { objectsOf } from '../base/resource-objects.ts'
 
@@ -17,7 +18,7 @@ export function unflagged(run: KubectlRun, names: readonly string[]): Advice[] {
     .map((flag) => {
       const words = word.text.startsWith(`${flag.name}=`) ? [`--${word.text}`] : flagWords(flag, word.text)
       return syntax(
-        `${code(run.name)} does not accept ${code(word.text)} as an argument. Write ${code(words.join(' '))}`,
+        prose`${code(run.name)} does not accept ${code(word.text)} as an argument. Write ${code(words.join(' '))}`,
         run.argv.toSpliced(word.index, 1, ...words),
       )
     })
@@ -27,8 +28,8 @@ export function missingFlag(run: KubectlRun, names: readonly string[]): SyntaxRe
   const flags = names.flatMap((name) => run.declared.find((flag) => flag.name === name) ?? [])
   const help = flags[0] && flags.length === 1 ? helpOf(flags[0]) : ''
   const isBehind = run.argv.slice(run.end).some((word) => names.some((name) => word.startsWith(`--${name}`)))
-  const needs = `${code(run.name)} needs the flag ${listOf(flags.map(spelling), 'or')}`
-  const text = isBehind ? `${needs}. Put it before ${code('--')}` : `${needs}${help}. Add it to the command`
+  const needs = prose`${code(run.name)} needs the flag ${listOf(flags.map(spelling), 'or')}`
+  const text = isBehind ? prose`${needs}. Put it before ${code('--')}` : prose`${needs}${help}. Add it to the command`
   const switches = flags
     .filter(({ type }) => type === 'bool')
     .map((flag) => syntax(text, withWords(run, spelling(flag))))
@@ -38,15 +39,15 @@ export function missingFlag(run: KubectlRun, names: readonly string[]): SyntaxRe
 /** Corrects a name together with `-A`, as in `kubectl get pod web -A`. */
 export function namedEverywhere(run: KubectlRun): SyntaxRepairs {
   const [type, name, everywhere] = [resourceIn(run), nameIn(run), useOf(run, 'all-namespaces')]
-  const problem = `${code('-A')} cannot be combined with a name`
-  const otherwise = syntax(`${problem}. Give the object's namespace with ${code('-n')} instead`)
+  const problem = prose`${code('-A')} cannot be combined with a name`
+  const otherwise = syntax(prose`${problem}. Give the object's namespace with ${code('-n')} instead`)
   if (!type || !everywhere) return { repairs: [], otherwise }
   const rest = { ...run, argv: without(run, everywhere), end: run.end - 1, flags: [] }
   const repairs = objectsOf(run.cluster.snapshot, type)
     .filter(({ metadata }) => metadata.name === name)
     .map(({ metadata: { namespace = '' } }) =>
       state(
-        `${problem}. ${plain(type.kind)} ${code(name)} is in namespace ${code(namespace)}, so use ${code(`-n ${namespace}`)} instead`,
+        prose`${problem}. ${plain(type.kind)} ${code(name)} is in namespace ${code(namespace)}, so use ${code(`-n ${namespace}`)} instead`,
         withFlag(rest, 'namespace', namespace),
       ),
     )
@@ -60,11 +61,11 @@ export function addedFlag(
   const certain =
     mistake.reason === 'lone-flag'
       ? syntax(
-          `${code(mistake.flag)} does not work by itself. Add ${code(mistake.needs)}`,
+          prose`${code(mistake.flag)} does not work by itself. Add ${code(mistake.needs)}`,
           withWords(run, mistake.needs),
         )
       : state(
-          `${code(mistake.key)} already has a value. Add ${code('--overwrite')} to replace it`,
+          prose`${code(mistake.key)} already has a value. Add ${code('--overwrite')} to replace it`,
           withWords(run, '--overwrite'),
         )
   return { repairs: [[certain]], certain }

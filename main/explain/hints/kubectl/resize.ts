@@ -3,6 +3,7 @@ import { jsonEqual } from '../../../api/machinery/equality.ts'
 import { withWords } from '../../../api/machinery/flags/reading.ts'
 import { controllerOf } from '../../../api/machinery/object.ts'
 import type { RejectedWrite } from '../../../control-plane/apiserver/registry/rejected-write.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { code, plain, state, syntax } from '../base/advice.ts'
 import type { DiscoveredResource } from '../base/cluster-state.ts'
 import { serverSays } from '../manifest/invalid.ts'
@@ -27,7 +28,7 @@ export function wrongResize(
   const [error] = errors
   if (subresource === 'resize') {
     const reason = serverSays(plain(error?.detail.split('\n')[0] ?? ''))
-    return withoutRepairs(state(`Pod ${code(old.metadata.name)} cannot be resized in this way. ${reason}`))
+    return withoutRepairs(state(prose`Pod ${code(old.metadata.name)} cannot be resized in this way. ${reason}`))
   }
   const isResize =
     jsonEqual(withoutResources(before), withoutResources(after)) && !jsonEqual(amountsOf(before), amountsOf(after))
@@ -37,7 +38,7 @@ export function wrongResize(
   const rule = 'Only a resize can change the CPU or memory of an existing pod'
   const flag = '--subresource=resize'
   if (!['patch', 'edit'].includes(run.verb))
-    return withoutRepairs(syntax(`${rule}. Use ${code('kubectl patch')} with ${code(flag)}, or replace the pod`))
-  const otherwise = syntax(`${rule}. Add ${code(flag)}`)
+    return withoutRepairs(syntax(prose`${rule}. Use ${code('kubectl patch')} with ${code(flag)}, or replace the pod`))
+  const otherwise = syntax(prose`${rule}. Add ${code(flag)}`)
   return { repairs: [[{ ...otherwise, argv: withWords(run, flag) }]], otherwise }
 }

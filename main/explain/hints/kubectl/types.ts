@@ -9,6 +9,7 @@ import { missingType } from '../base/not-installed.ts'
 import { pathsToCommand } from '../syntax/commands.ts'
 import { staticManifestOf, workloadOf } from '../base/owners.ts'
 import type { Pod } from '../../../api/generated/types.ts'
+import { prose } from '../../../text/marked-text.ts'
 import type { SyntaxRepairs } from '../syntax/diagnosis.ts'
 import { kindsWith, retargeted } from './names.ts'
 import { nameIn, resourceIn, type KubectlRun, typeWord } from './run.ts'
@@ -23,7 +24,7 @@ function otherCommands({ argv, root, path, args, verb }: KubectlRun, word: strin
     .flatMap((name) => pathsToCommand(root, name))
     .map((words) =>
       syntax(
-        `${code(word)} is not a resource type. Use ${code(`kubectl ${words.join(' ')}`)}`,
+        prose`${code(word)} is not a resource type. Use ${code(`kubectl ${words.join(' ')}`)}`,
         argv.toSpliced(first.index, 1).toSpliced(command.index, 1, ...words),
       ),
     )
@@ -32,12 +33,12 @@ function otherCommands({ argv, root, path, args, verb }: KubectlRun, word: strin
 export function unknownType(run: KubectlRun, typed: string): SyntaxRepairs {
   const { cluster, argv, args, namespace } = run
   const [word = '', ...group] = typed.split('.')
-  const problem = `There is no resource type ${code(typed)}`
+  const problem = prose`There is no resource type ${code(typed)}`
   const missing = run.files.kindOf(typed) === 'file' ? undefined : missingType(cluster, typed)
-  if (missing) return { repairs: [], otherwise: state(`${problem}. ${missing}`) }
+  if (missing) return { repairs: [], otherwise: state(prose`${problem}. ${missing}`) }
   if (run.name === 'kubectl create job' && useOf(run, 'from')?.value === typed) {
     const otherwise = syntax(
-      `${code('--from')} needs the type before the name. Write ${code(`--from=cronjob/${typed}`)}`,
+      prose`${code('--from')} needs the type before the name. Write ${code(`--from=cronjob/${typed}`)}`,
     )
     return { repairs: [[{ ...otherwise, argv: withFlag(run, 'from', `cronjob/${typed}`) }]], otherwise }
   }
@@ -48,7 +49,7 @@ export function unknownType(run: KubectlRun, typed: string): SyntaxRepairs {
   const likeliest = begun.length > 0 ? begun.map(({ plural }) => plural) : nearestNames(word, known)
   const near = known.includes(word) ? [] : likeliest
   const replaced = (to: string): Advice[] =>
-    replacements(argv, word, to).map((words) => syntax(`${problem}. ${didYouMean(to)}`, words))
+    replacements(argv, word, to).map((words) => syntax(prose`${problem}. ${didYouMean(to)}`, words))
   const typos = near.flatMap(replaced)
   const isOneType = new Set(near.map((each) => cluster.resourceNamed(each))).size === 1
   const joined = word.replace(/[-_]/g, '')
@@ -61,7 +62,7 @@ export function unknownType(run: KubectlRun, typed: string): SyntaxRepairs {
   const ungrouped =
     group.length > 0 && known.includes(word)
       ? replacements(argv, typed, word).map((words) =>
-          syntax(`${problem}, because ${code(word)} is in another API group. Leave out the group`, words),
+          syntax(prose`${problem}, because ${code(word)} is in another API group. Leave out the group`, words),
         )
       : []
   const [first, second] = args
@@ -73,7 +74,7 @@ export function unknownType(run: KubectlRun, typed: string): SyntaxRepairs {
     twoWords && !isSwapped
       ? [
           syntax(
-            `${problem}. Write ${code(typed + second.text)} as one word`,
+            prose`${problem}. Write ${code(typed + second.text)} as one word`,
             argv.toSpliced(second.index, 1).with(first.index, typed + second.text),
           ),
         ]
@@ -81,7 +82,7 @@ export function unknownType(run: KubectlRun, typed: string): SyntaxRepairs {
   const untyped = first
     ? kinds.map((each) =>
         state(
-          `${code(typed)} is the name of ${withArticle(each.kind)}, not a resource type. Put ${code(typeWord(each))} before it`,
+          prose`${code(typed)} is the name of ${withArticle(each.kind)}, not a resource type. Put ${code(typeWord(each))} before it`,
           argv.toSpliced(first.index, 0, typeWord(each)),
         ),
       )
@@ -90,19 +91,19 @@ export function unknownType(run: KubectlRun, typed: string): SyntaxRepairs {
   const file = isFile
     ? [
         syntax(
-          `${code(typed)} is a file, not a resource type. Put ${code('-f')} before it`,
+          prose`${code(typed)} is a file, not a resource type. Put ${code('-f')} before it`,
           argv.toSpliced(first.index, 0, '-f'),
         ),
       ]
     : []
   const isDropped = second !== undefined && cluster.resourceNamed(second.text) !== undefined
-  const remedy = near.length > 0 ? didYouMean(...near) : `Run ${code('kubectl api-resources')} to list the types`
+  const remedy = near.length > 0 ? didYouMean(...near) : prose`Run ${code('kubectl api-resources')} to list the types`
   const otherwise =
     kinds.length > 0
       ? state(
-          `${code(typed)} is an object's name, not a resource type. Put ${listOf(kinds.map(typeWord), 'or')} before it`,
+          prose`${code(typed)} is an object's name, not a resource type. Put ${listOf(kinds.map(typeWord), 'or')} before it`,
         )
-      : syntax(`${problem}. ${remedy}`)
+      : syntax(prose`${problem}. ${remedy}`)
   return {
     repairs: [
       file,
@@ -124,12 +125,12 @@ export function unsupportedKind(run: KubectlRun, kind: string): SyntaxRepairs {
   const name = nameIn(run)
   const resource = resourceIn(run) ?? cluster.resourceOfKind(kind)
   const object = resource && objectOf(cluster.snapshot, resource, namespace, name)
-  const problem = `${code(command)} does not work on ${withArticle(kind)}`
+  const problem = prose`${code(command)} does not work on ${withArticle(kind)}`
   const manifest = object && staticManifestOf(object as Pod)
   if (manifest)
     return {
       repairs: [],
-      otherwise: state(`${problem}. ${code(name)} is a static pod, so it restarts when you change ${manifest}`),
+      otherwise: state(prose`${problem}. ${code(name)} is a static pod, so it restarts when you change ${manifest}`),
     }
   const owner = object && workloadOf(cluster, object)
   const namesakes = kindsWith(cluster, namespace, name)
@@ -138,16 +139,16 @@ export function unsupportedKind(run: KubectlRun, kind: string): SyntaxRepairs {
   const repairs = (owner ? [owner] : namesakes).flatMap(({ resource, name: to }) => {
     const argv = retargeted(run, name, resource, to)
     return argv
-      ? [state(`${problem}. Use ${owner ? 'its ' : ''}${plain(resource.kind)} ${code(to)} instead`, argv)]
+      ? [state(prose`${problem}. Use ${owner ? 'its ' : ''}${plain(resource.kind)} ${code(to)} instead`, argv)]
       : []
   })
   const scalable = cluster.resources.filter(({ subresources }) => subresources.includes('scale')).map(typeWord)
   const isScaling = run.verb.endsWith('scale')
-  const remedy = isScaling ? `, which has no replicas. Use it on a ${listOf(scalable, 'or')}` : ''
+  const remedy = isScaling ? prose`, which has no replicas. Use it on a ${listOf(scalable, 'or')}` : ''
   const single =
     kind === 'Pod' &&
     object &&
     !owner &&
-    `${problem}. ${code(name)} has no Deployment or other controller that could ${isScaling ? 'add replicas' : 'replace it'}`
+    prose`${problem}. ${code(name)} has no Deployment or other controller that could ${isScaling ? 'add replicas' : 'replace it'}`
   return { repairs: [repairs], otherwise: single ? state(single) : syntax(capitalized(problem + remedy)) }
 }

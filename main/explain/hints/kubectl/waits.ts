@@ -12,6 +12,7 @@ import { nameIn as manifestName } from '../manifest/manifests.ts'
 import { firstOf } from '../base/first-of.ts'
 import { code, didYouMean, listOf, only, plain, state, type Advice } from '../base/advice.ts'
 import { useOf, withFlag, withWords } from '../../../api/machinery/flags/reading.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { nameIn, resourceIn, type KubectlRun } from './run.ts'
 
 const examinedMax = 20
@@ -47,20 +48,20 @@ export function timedOut(run: KubectlRun): Advice | undefined {
   const found = diagnosed(firstOf(unmet.slice(0, examinedMax), run.findings.findingFor))
   if (wanted && types.length > 0 && !types.some((type) => type.toLowerCase() === wanted.toLowerCase())) {
     const meant = only(nearestNames(wanted, types))
-    const problem = `The ${plain(resource?.kind ?? '')} has no condition ${code(wanted)}`
+    const problem = prose`The ${plain(resource?.kind ?? '')} has no condition ${code(wanted)}`
     if (meant)
       return state(
-        `${problem}. ${didYouMean(meant)}`,
+        prose`${problem}. ${didYouMean(meant)}`,
         withFlag(run, 'for', (useOf(run, 'for')?.value ?? '').replace(wanted, meant)),
       )
     // An object gains some conditions only later, as a pod gains Ready once it has a node.
-    return found ?? state(`${problem}. Wait for ${listOf(types, 'or')} instead`)
+    return found ?? state(prose`${problem}. Wait for ${listOf(types, 'or')} instead`)
   }
   const object = only(objects)
   const health = object && resource?.builtIn?.health(object as KubeObject, run.now)
   if (found || !object || !health || health.mark === 'running') return found
   const fact = plain(health.sentence.replace(/\.$/, ''))
-  return state(`${plain(object.kind)} ${code(object.metadata.name)} is not ready yet. ${fact}`)
+  return state(prose`${plain(object.kind)} ${code(object.metadata.name)} is not ready yet. ${fact}`)
 }
 
 /** Says which pods hold a drain up. Only the harmless flag is offered as a correction. */
@@ -76,20 +77,20 @@ export function undrainable(run: KubectlRun): Advice | undefined {
   const daemons = useOf(run, 'ignore-daemonsets') ? [] : names((pod) => ownerOf(pod) === 'DaemonSet')
   if (daemons.length > 0)
     return state(
-      `A drain does not evict DaemonSet pods, such as ${code(daemons[0] ?? '')}. Add ${code('--ignore-daemonsets')} to leave them on the node`,
+      prose`A drain does not evict DaemonSet pods, such as ${code(daemons[0] ?? '')}. Add ${code('--ignore-daemonsets')} to leave them on the node`,
       withWords(run, '--ignore-daemonsets'),
     )
   const unowned = useOf(run, 'force') ? [] : names((pod) => !ownerOf(pod))
   if (unowned.length > 0)
     return state(
-      `No controller would recreate ${listOf(unowned, 'and', 3)}, so a drain would delete ${unowned.length > 1 ? 'these pods' : 'this pod'} permanently. Add ${code('--force')} only if you accept that`,
+      prose`No controller would recreate ${listOf(unowned, 'and', 3)}, so a drain would delete ${unowned.length > 1 ? 'these pods' : 'this pod'} permanently. Add ${code('--force')} only if you accept that`,
     )
   const local = useOf(run, 'delete-emptydir-data')
     ? []
     : names((pod) => ownerOf(pod) !== 'DaemonSet' && pod.spec?.volumes?.some(({ emptyDir }) => emptyDir))
   return local.length > 0
     ? state(
-        `A drain would delete the ${code('emptyDir')} data of ${listOf(local, 'and', 3)}. Add ${code('--delete-emptydir-data')} only if you accept that`,
+        prose`A drain would delete the ${code('emptyDir')} data of ${listOf(local, 'and', 3)}. Add ${code('--delete-emptydir-data')} only if you accept that`,
       )
     : undefined
 }
@@ -103,6 +104,6 @@ export function missingRevision(run: KubectlRun): Advice | undefined {
     .sort((a, b) => Number(a) - Number(b))
   if (!wanted || revisions.length === 0 || revisions.includes(wanted)) return undefined
   return state(
-    `Deployment ${code(nameIn(run))} has no revision ${code(wanted)}. Choose revision ${listOf(revisions, 'or')}`,
+    prose`Deployment ${code(nameIn(run))} has no revision ${code(wanted)}. Choose revision ${listOf(revisions, 'or')}`,
   )
 }

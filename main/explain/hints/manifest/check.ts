@@ -1,6 +1,7 @@
 /** Finds the mistakes in an editor's text. */
 import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import type { ManifestCalls, ManifestMistake, TextEdit } from '../../../../preload/contract/manifest-check.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { withFullStop } from '../base/advice.ts'
 import type { ClusterState } from '../base/cluster-state.ts'
 import { objectOf } from '../base/resource-objects.ts'
@@ -39,8 +40,8 @@ type Rules = (document: Document, isNew: NonNullable<Examination['isNew']>) => G
  */
 function* mistakesBehind(copy: RepairedDocument, rules: Rules): Generator<ManifestMistake, boolean> {
   const seen = new Set<string>()
-  const isNew = (what: string, from: number): boolean => {
-    const id = `${what} ${copy.rangeBefore({ from, to: from }).from}`
+  const isNew = (what: Prose, from: number): boolean => {
+    const id = prose`${what} ${copy.rangeBefore({ from, to: from }).from}`
     return !seen.has(id) && Boolean(seen.add(id))
   }
   for (let round = 0; round < roundsFor(copy.original); round++) {

@@ -1,6 +1,7 @@
 /** Says what the schema needs at a key. */
 import { resolvePlain } from '../../../api/machinery/codec/yaml-scalar.ts'
 import { nearestNames } from '../../../api/machinery/nearest-name.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { code, didYouMean, listOf, only, plain, withArticle } from '../base/advice.ts'
 import { pathsTo } from '../base/shape.ts'
 import type { Document, DocumentEntry, SchemaViolation } from './document.ts'
@@ -10,7 +11,7 @@ import { fewFieldsMax, holderOf, nestingFix, outdentFix, type UnknownField } fro
 import { keyRange, scalarFix } from './ranges.ts'
 import { wrongType } from './values.ts'
 
-const atKey = (document: Document, entry: DocumentEntry, text: string): Mistake => ({
+const atKey = (document: Document, entry: DocumentEntry, text: Prose): Mistake => ({
   type: 'unknown-field',
   line: entry.line,
   ...keyRange(document, entry),
@@ -22,7 +23,11 @@ const isUnspaced = ({ key, node }: DocumentEntry): boolean =>
 
 function spaceAfterColon(document: Document, entry: DocumentEntry): Mistake {
   const { key, keyNode } = entry
-  const mistake = atKey(document, entry, `YAML needs a space after each colon. Write ${code(key.replace(':', ': '))}`)
+  const mistake = atKey(
+    document,
+    entry,
+    prose`YAML needs a space after each colon. Write ${code(key.replace(':', ': '))}`,
+  )
   const from = mistake.from + key.indexOf(':') + 1
   const fix = keyNode?.kind === 'plain' ? { title: 'Add a space', edits: [{ from, to: from, insert: ' ' }] } : undefined
   return { ...mistake, type: 'syntax', level: 'warning', fix }
@@ -40,7 +45,7 @@ export function misspelling(document: Document, problem: SchemaViolation): Mista
   if (isUnspaced(problem)) return spaceAfterColon(document, problem)
   const meant = within.absent?.includes(key) ? undefined : only(nearestNames(key, within.fields.keys()))
   if (!meant) return undefined
-  const text = `${parent ? shownField(parent) : 'the object'} has no field ${code(key)}. ${didYouMean(meant)}`
+  const text = prose`${parent ? shownField(parent) : 'the object'} has no field ${code(key)}. ${didYouMean(meant)}`
   const isTaken = document.entries.some((entry) => entry.parent === parent && entry.key === meant)
   return {
     ...atKey(document, problem, text),
@@ -61,34 +66,35 @@ export function homesOf({ resource, entries }: Document, problem: UnknownField):
   return homes.find((paths) => paths.length > 0 && paths.length <= 2)
 }
 
-function remedyFor({ resource }: Document, { key, parent, within }: UnknownField, homes: string[] | undefined): string {
+function remedyFor({ resource }: Document, { key, parent, within }: UnknownField, homes: string[] | undefined): Prose {
   if (homes?.every((home) => isLongPath(home) && home.startsWith(`${parent}.`))) {
     const below = homes.map((home) => home.slice(parent.length + 1, -key.length - 1))
-    return `Put it under ${listOf(below, 'or')}`
+    return prose`Put it under ${listOf(below, 'or')}`
   }
-  if (homes) return `Move it to ${listOf(homes, 'or')}`
+  if (homes) return prose`Move it to ${listOf(homes, 'or')}`
   const fields = [...within.fields.keys()]
   if (fields.length === 0) return 'Remove it'
   if (fields.length <= fewFieldsMax)
-    return `${fields.length > 1 ? 'Its fields are' : 'Its only field is'} ${listOf(fields, 'and', fewFieldsMax)}`
+    return prose`${fields.length > 1 ? 'Its fields are' : 'Its only field is'} ${listOf(fields, 'and', fewFieldsMax)}`
   const explained = plain(
     `${resource?.singular || resource?.plural}.${parent.replace(/\[\d+\]/g, '')}`.replace(/\.$/, ''),
   )
-  return `Run ${code(`kubectl explain ${explained}`)} to list its fields`
+  return prose`Run ${code(`kubectl explain ${explained}`)} to list its fields`
 }
 
 function unknownField(document: Document, problem: UnknownField): Mistake {
   const { key, parent, within } = problem
-  const lack = `${parent ? shownField(parent) : withArticle(document.resource?.kind ?? 'object')} has no field ${code(key)}`
-  const saying = (text: string): Mistake => atKey(document, problem, text)
+  const lack = prose`${parent ? shownField(parent) : withArticle(document.resource?.kind ?? 'object')} has no field ${code(key)}`
+  const saying = (text: Prose): Mistake => atKey(document, problem, text)
   if (within.absent?.includes(key))
-    return saying(`${lack} in this cluster's release of Kubernetes. Remove it, or use a release that has it`)
+    return saying(prose`${lack} in this cluster's release of Kubernetes. Remove it, or use a release that has it`)
   const holder = holderOf(problem)
-  if (holder) return { ...saying(`${lack}. Put it under ${code(holder)}`), fix: nestingFix(document, problem, holder) }
+  if (holder)
+    return { ...saying(prose`${lack}. Put it under ${code(holder)}`), fix: nestingFix(document, problem, holder) }
   const homes = homesOf(document, problem)
   const home = homes && only(homes)
   const fix = home === undefined ? undefined : outdentFix(document, problem, home)
-  return { ...saying(`${lack}. ${remedyFor(document, problem, homes)}`), fix }
+  return { ...saying(prose`${lack}. ${remedyFor(document, problem, homes)}`), fix }
 }
 
 const keysByParent = new WeakMap<Document['entries'], Map<string, string[]>>()
@@ -112,7 +118,7 @@ export function missingDash(document: Document, problem: SchemaViolation): Mista
   // One repeated key among others may as well be indented wrongly.
   const distinct = new Set(keys).size
   if (distinct > 1 && keys.length - distinct < 2) return undefined
-  const text = `${code(key)} is set twice in one list item, and only the last value counts. To start a new item, put ${code('- ')} before it`
+  const text = prose`${code(key)} is set twice in one list item, and only the last value counts. To start a new item, put ${code('- ')} before it`
   const mistake = atKey(document, problem, text)
   const edits = [{ from: mistake.from - 2, to: mistake.from - 1, insert: '-' }]
   return { ...mistake, type: 'syntax', level: 'remark', fix: { title: 'Add a dash', edits } }
@@ -121,7 +127,7 @@ export function missingDash(document: Document, problem: SchemaViolation): Mista
 /** Explains a key such as `on` or `y`, which YAML does not read as text. */
 function unquotedKey(document: Document, problem: UnknownField): Mistake {
   const { key, keyNode } = problem
-  const text = `YAML reads the key ${code(key)} as ${code(String(resolvePlain(key)))}. Put it in quotes`
+  const text = prose`YAML reads the key ${code(key)} as ${code(String(resolvePlain(key)))}. Put it in quotes`
   return { ...atKey(document, problem, text), fix: keyNode && scalarFix(document, keyNode, key, 'Add quotes') }
 }
 
@@ -129,6 +135,6 @@ export function schemaProblem(document: Document, problem: SchemaViolation): Mis
   if (problem.type === 'wrong-type') return wrongType(document, problem)
   if (problem.type === 'unknown-field' && problem.within.fields.has(problem.key)) return unquotedKey(document, problem)
   if (problem.type === 'unknown-field') return unknownField(document, problem)
-  const text = `${shownField(problem.path)} is set twice, and only the last value counts. Remove one of them`
+  const text = prose`${shownField(problem.path)} is set twice, and only the last value counts. Remove one of them`
   return { ...atKey(document, problem, text), type: 'syntax', level: 'remark' }
 }

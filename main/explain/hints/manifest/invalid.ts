@@ -8,6 +8,7 @@ import { nearestNames } from '../../../api/machinery/nearest-name.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { proseList } from '../../../api/machinery/prose-list.ts'
 import type { RejectedWrite } from '../../../control-plane/apiserver/registry/rejected-write.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { code, didYouMean, listOf, only, plain } from '../base/advice.ts'
 import type { ClusterState, DiscoveredResource } from '../base/cluster-state.ts'
 import { changeAtSource } from '../base/owners.ts'
@@ -20,7 +21,7 @@ import { shownField } from './field-names.ts'
 export interface InvalidField {
   readonly field: string
   /** It starts with a marked name or a small letter, so that it can follow a line number. */
-  readonly text: string
+  readonly text: Prose
   readonly isImmutable?: boolean
   /** A value, and the one that was probably meant. */
   readonly typo?: readonly [from: string, to: string] | undefined
@@ -46,7 +47,7 @@ const pairs = (labels: object | undefined): string =>
   Object.entries(labels ?? {})
     .map((pair) => pair.join('='))
     .join(',')
-const shown = (value: unknown): string => code(typeof value === 'string' ? value : JSON.stringify(value))
+const shown = (value: unknown): Prose => code(typeof value === 'string' ? value : JSON.stringify(value))
 
 /** Quotes a part of the API server's message as a sentence, without its full stop. */
 export const serverSays = (message: string): string => `The API server says “${message.replace(/\.$/, '')}”`
@@ -116,29 +117,29 @@ export function immutableText(
   old: KubeObject,
   field: string,
   replacement = `create a new ${plain(kind)}`,
-): string {
+): Prose {
   const [before, after] = [valueAt(old, field), valueAt(object, field)]
   const isShown = before !== undefined && typeof before !== 'object' && kind !== 'Secret'
   const remedy = changeAtSource(cluster, old) ?? `Keep the old value, or ${replacement}`
-  const values = isShown && after !== undefined ? ` from ${shown(before)} to ${shown(after)}` : ''
-  return `${code(field)} cannot be changed${values} after ${plain(kind)} ${code(old.metadata.name)} has been created. ${remedy}`
+  const values = isShown && after !== undefined ? prose` from ${shown(before)} to ${shown(after)}` : ''
+  return prose`${code(field)} cannot be changed${values} after ${plain(kind)} ${code(old.metadata.name)} has been created. ${remedy}`
 }
 
 /** Admission adds the volume for the ServiceAccount's token. */
 const isOwnVolume = (name: string): boolean => !name.startsWith('kube-api-access-')
 
 /** Explains two fields that must agree, but do not. */
-function mismatch({ spec }: Workload, { field, type, badValue }: FieldError): string | undefined {
+function mismatch({ spec }: Workload, { field, type, badValue }: FieldError): Prose | undefined {
   const labels = spec?.template?.metadata?.labels
   if (field === 'spec.selector' && type === 'FieldValueRequired')
-    return `${code('spec.selector.matchLabels')} is missing. Add it, with the same labels as the pod template${labels ? ` (${code(pairs(labels))})` : ''}`
+    return prose`${code('spec.selector.matchLabels')} is missing. Add it, with the same labels as the pod template${labels ? prose` (${code(pairs(labels))})` : ''}`
   if (field === 'spec.template.metadata.labels' && spec?.selector?.matchLabels)
-    return `the pod template's labels ${labels ? `(${code(pairs(labels))}) ` : ''}do not match the selector ${code(pairs(spec.selector.matchLabels))}. Give the template every label that the selector has`
+    return prose`the pod template's labels ${labels ? prose`(${code(pairs(labels))}) ` : ''}do not match the selector ${code(pairs(spec.selector.matchLabels))}. Give the template every label that the selector has`
   if (!/volumeMounts\[\d+\]\.name$/.test(field) || type !== 'FieldValueNotFound') return undefined
   const volumes = (spec?.template?.spec ?? spec)?.volumes?.map(({ name }) => name).filter(isOwnVolume) ?? []
   const remedy =
-    volumes.length > 0 ? `Mount ${listOf(volumes, 'or')} instead, or add the volume` : 'Add it under `volumes`'
-  return `the container mounts ${shown(badValue)}, but the pod has no volume of that name. ${remedy}`
+    volumes.length > 0 ? prose`Mount ${listOf(volumes, 'or')} instead, or add the volume` : 'Add it under `volumes`'
+  return prose`the container mounts ${shown(badValue)}, but the pod has no volume of that name. ${remedy}`
 }
 
 const nameFaults: readonly (readonly [RegExp, string])[] = [
@@ -166,7 +167,7 @@ function validName(
   )
   if (name === undefined) return undefined
   const faults = nameFaults.filter(([pattern]) => pattern.test(typed) && !pattern.test(name)).map(([, noun]) => noun)
-  const text = `the name ${code(typed)} cannot contain ${proseList(faults, faults.length, 'or')}. Use ${code(name)} instead`
+  const text = prose`the name ${code(typed)} cannot contain ${proseList(faults, faults.length, 'or')}. Use ${code(name)} instead`
   return { field, text, typo: [typed, name] }
 }
 
@@ -184,27 +185,27 @@ function supportedValues({ detail }: FieldError): string[] | undefined {
 }
 
 /** Words an error's detail as a sentence, without the examples, patterns and dumps that upstream adds. */
-function ruleText(error: FieldError, allowed: readonly string[] | undefined): string {
+function ruleText(error: FieldError, allowed: readonly string[] | undefined): Prose {
   const values = allowed?.filter((each) => each !== '')
-  if (values) return `It must be ${listOf(values, 'or', 8)}`
+  if (values) return prose`It must be ${listOf(values, 'or', 8)}`
   if (error.type === 'FieldValueRequired' && emptinessRule.test(error.detail)) return ''
   const detail = error.detail.replace(ruleSubject, '')
   if (detail.startsWith("should match '"))
-    return `It does not have the form that its CustomResourceDefinition requires. ${code('kubectl explain')} describes the field`
+    return prose`It does not have the form that its CustomResourceDefinition requires. ${code('kubectl explain')} describes the field`
   const whole = detail.replace(/,? \(?(?:e\.g\.|regex used for validation).*|\n.*/s, '').replace(/[.:]$/, '')
   const rule = plain(whole.replaceAll('`', "'").slice(0, detailLengthMax)) + (whole.length > detailLengthMax ? '…' : '')
   return rule && (/^(?:must|may|should|cannot) /.test(rule) ? `It ${rule}` : serverSays(rule))
 }
 
 /** Says what is wrong with a field that holds `stored`. */
-function faultText({ kind, builtIn }: DiscoveredResource, { type, badValue }: FieldError, stored: unknown): string {
+function faultText({ kind, builtIn }: DiscoveredResource, { type, badValue }: FieldError, stored: unknown): Prose {
   if (type === 'FieldValueTooLong' || type === 'FieldValueTooMany') return 'is too long'
   if (type === 'FieldValueForbidden') return 'is not allowed here'
   const isScalar = typeof badValue === 'string' || typeof badValue === 'number'
   // The error of a custom resource's CEL rule has the value's type in place of the value.
   if (!isScalar || kind === 'Secret' || (!builtIn && stored !== badValue)) return 'is not valid'
-  if (typeof stored === 'object') return badValue === '' ? 'is not valid' : `cannot have ${shown(badValue)}`
-  return badValue === '' ? 'cannot be empty' : `cannot be ${shown(badValue)}`
+  if (typeof stored === 'object') return badValue === '' ? 'is not valid' : prose`cannot have ${shown(badValue)}`
+  return badValue === '' ? 'cannot be empty' : prose`cannot be ${shown(badValue)}`
 }
 
 /** Explains one error that the object would also have if it were new. The text calls the error's field `field`. */
@@ -219,7 +220,11 @@ export function explainError(
   if (related) return { field, text: related }
   const subject = field === '' ? `this ${plain(resource.kind)}` : shownField(field)
   if (typeof badValue === 'string' && /^\d+$/.test(badValue) && detail.startsWith('must contain at least one letter'))
-    return { field, text: `${subject} is in quotes, so it is read as a port's name. Remove the quotes`, isQuoted: true }
+    return {
+      field,
+      text: prose`${subject} is in quotes, so it is read as a port's name. Remove the quotes`,
+      isQuoted: true,
+    }
   const shape = stepsOf(field).reduce(shapeAt, resource.shape())
   const isUnlisted = type === 'FieldValueInvalid' && resource.kind !== 'Secret'
   const allowed = supportedValues(error) ?? (isUnlisted ? acceptedValues(resource, object, error) : undefined)
@@ -229,18 +234,18 @@ export function explainError(
   if (meant)
     return {
       field,
-      text: `${subject} cannot be ${shown(badValue)}. ${didYouMean(meant)}`,
+      text: prose`${subject} cannot be ${shown(badValue)}. ${didYouMean(meant)}`,
       typo: [String(badValue), meant],
     }
   const rule = ruleText(error, allowed)
-  const why = rule && `. ${rule}`
+  const why = rule && prose`. ${rule}`
   const stored = valueAt(object, field)
   if (type === 'FieldValueRequired' && rule && isObject(stored) && Object.keys(stored).length > 0)
-    return { field, text: `${subject} is incomplete${why}` }
-  if (type === 'FieldValueRequired') return { field, text: `${subject} is required${why || '. Add it'}` }
+    return { field, text: prose`${subject} is incomplete${why}` }
+  if (type === 'FieldValueRequired') return { field, text: prose`${subject} is required${why || '. Add it'}` }
   if (type === 'FieldValueDuplicate') {
     const repeated = typeof badValue === 'object' ? 'an earlier entry' : shown(badValue)
-    return { field, text: `${subject} repeats ${repeated}, which must be unique. Change or remove one of the two` }
+    return { field, text: prose`${subject} repeats ${repeated}, which must be unique. Change or remove one of the two` }
   }
   const renamed =
     /(?:^|\.)name$/.test(error.field) &&
@@ -248,7 +253,10 @@ export function explainError(
     validName(resource, object, error.field, badValue)
   if (renamed) return renamed
   const isCron = field === 'spec.schedule' && resource.kind === 'CronJob' && !detail.includes('TZ')
-  return { field, text: `${subject} ${faultText(resource, error, stored)}${why}${isCron ? `. ${cronFields}` : ''}` }
+  return {
+    field,
+    text: prose`${subject} ${faultText(resource, error, stored)}${why}${isCron ? `. ${cronFields}` : ''}`,
+  }
 }
 
 /** Tells the errors that only an update has: what is valid in a new object, and invalid in an update, cannot change. */

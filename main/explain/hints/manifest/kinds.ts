@@ -1,6 +1,7 @@
 import type { ManifestFix } from '../../../../preload/contract/manifest-check.ts'
 import { nearestNames } from '../../../api/machinery/nearest-name.ts'
 import { groupVersionOf } from '../../../cli/common/connection/mapper.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { code, didYouMean, listOf, only, withArticle } from '../base/advice.ts'
 import { namesOf, type ClusterState } from '../base/cluster-state.ts'
 import { missingKind } from '../base/not-installed.ts'
@@ -16,7 +17,7 @@ function lineAbove(document: Document, entry: DocumentEntry | undefined, line: s
   const { from } = keyRange(document, entry)
   const column = from - lineStart(document, entry.line)
   if (!/^[ -]*kind: +\w+ *(?:#.*)?$/.test(document.lines[entry.line] ?? '')) return undefined
-  return { title: `Add ${code(line)}`, edits: [{ from, to: from, insert: `${line}\n${' '.repeat(column)}` }] }
+  return { title: prose`Add ${code(line)}`, edits: [{ from, to: from, insert: `${line}\n${' '.repeat(column)}` }] }
 }
 
 function shapeAt(shape: Shape | undefined, step: string): Shape | undefined {
@@ -37,7 +38,7 @@ export function strayed({ entries, value, kinds }: Document, key: string): Docum
 
 function missingField(document: Document, key: string, versions: readonly string[]): Mistake {
   const top = document.entries.filter(({ parent, keyNode }) => parent === '' && keyNode)
-  const at = (entry: DocumentEntry, text: string): Mistake => ({
+  const at = (entry: DocumentEntry, text: Prose): Mistake => ({
     type: 'invalid',
     line: entry.line,
     ...keyRange(document, entry),
@@ -47,11 +48,12 @@ function missingField(document: Document, key: string, versions: readonly string
   const keys = top.map((entry) => entry.key)
   const typo = named(only(nearestNames(key, keys)))
   if (typo?.keyNode && !named(key)) {
-    const mistake = at(typo, `there is no field ${code(typo.key)}. ${didYouMean(key)}`)
+    const mistake = at(typo, prose`there is no field ${code(typo.key)}. ${didYouMean(key)}`)
     return { ...mistake, type: 'unknown-field', fix: scalarFix(document, typo.keyNode, key) }
   }
   const stray = named(key) ? undefined : strayed(document, key)
-  if (stray) return at(stray, `${code(key)} is inside ${code(stray.parent)}. Move it to the top level of the object`)
+  if (stray)
+    return at(stray, prose`${code(key)} is inside ${code(stray.parent)}. Move it to the top level of the object`)
   const [first] = top
   if (!first) {
     const line = document.entries[0]?.line ?? Math.max(0, document.lines.findIndex(isContent))
@@ -67,10 +69,10 @@ function missingField(document: Document, key: string, versions: readonly string
   const own = named(key)
   if (own && document.value[key] !== null && document.value[key] !== '') {
     const example = wanted ?? (key === 'kind' ? 'kind: Pod' : 'apiVersion: v1')
-    const text = `${code(key)} must be a name. Write it like ${code(example)}`
+    const text = prose`${code(key)} must be a name. Write it like ${code(example)}`
     return { ...at(own, text), ...rangeOf(document, key), type: 'wrong-type' }
   }
-  const mistake = at(own ?? first, `this object has no ${code(key)}. Add ${wanted ? code(wanted) : 'it'}`)
+  const mistake = at(own ?? first, prose`this object has no ${code(key)}. Add ${wanted ? code(wanted) : 'it'}`)
   return wanted && !own && only(versions) ? { ...mistake, fix: lineAbove(document, named('kind'), wanted) } : mistake
 }
 
@@ -83,7 +85,7 @@ export function typeProblem(cluster: ClusterState, document: Document): Mistake 
   if (typeof apiVersion !== 'string' || apiVersion === '') return missingField(document, 'apiVersion', versions)
   if (typeof kind !== 'string' || kind === '') return missingField(document, 'kind', versions)
   if (kind.endsWith('List')) return undefined
-  const at = (field: string, text: string, meant?: string): Mistake => ({
+  const at = (field: string, text: Prose, meant?: string): Mistake => ({
     type: 'invalid',
     line: entryNear(document, field)?.line ?? 0,
     ...rangeOf(document, field),
@@ -94,14 +96,14 @@ export function typeProblem(cluster: ClusterState, document: Document): Mistake 
   if (missing)
     return at(
       'kind',
-      `this cluster has no kind ${code(kind)}${versions[0] ? ` in ${code(apiVersion)}` : ''}. ${missing}`,
+      prose`this cluster has no kind ${code(kind)}${versions[0] ? prose` in ${code(apiVersion)}` : ''}. ${missing}`,
     )
   if (kind === 'Kustomization')
     return at('kind', 'this is a Kustomization, which `-f` cannot read. Use `-k` with its folder')
   if (versions[0]) {
     const nearest = only(nearestNames(apiVersion, versions))
     const wanted = nearest ?? versions[0]
-    const text = `${code(apiVersion)} is not the API version of ${withArticle(kind)}. Write ${code(`apiVersion: ${wanted}`)}`
+    const text = prose`${code(apiVersion)} is not the API version of ${withArticle(kind)}. Write ${code(`apiVersion: ${wanted}`)}`
     return at('apiVersion', text, nearest ?? only(versions))
   }
   const inVersion = resources.filter((each) => groupVersionOf(each) === apiVersion)
@@ -110,10 +112,10 @@ export function typeProblem(cluster: ClusterState, document: Document): Mistake 
   const named = candidates.find((each) => namesOf(each).includes(kind.toLowerCase()))?.kind
   const names = candidates.map((each) => each.kind)
   const meant = named ?? only(nearestNames(kind, names))
-  if (meant) return at('kind', `there is no kind ${code(kind)}. ${didYouMean(meant)}`, meant)
+  if (meant) return at('kind', prose`there is no kind ${code(kind)}. ${didYouMean(meant)}`, meant)
   const remedy =
     inVersion.length > 0
-      ? `The kinds in ${code(apiVersion)} are ${listOf(inVersion.map((each) => each.kind))}`
+      ? prose`The kinds in ${code(apiVersion)} are ${listOf(inVersion.map((each) => each.kind))}`
       : 'Install its CustomResourceDefinition first'
-  return at('kind', `this cluster has no kind ${code(kind)}. ${remedy}`)
+  return at('kind', prose`this cluster has no kind ${code(kind)}. ${remedy}`)
 }

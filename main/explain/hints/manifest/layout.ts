@@ -3,6 +3,7 @@
  * tried on an excerpt, and only the best few on the whole document.
  */
 import { nearestNames } from '../../../api/machinery/nearest-name.ts'
+import { joined, prose, type Prose } from '../../../text/marked-text.ts'
 import { code } from '../base/advice.ts'
 import { isCollection, isJson, objectsIn, type Document, type DocumentEntry, type SchemaViolation } from './document.ts'
 import { excerptAround, isItem, keyColumn } from './excerpt.ts'
@@ -17,8 +18,8 @@ interface Edit {
   /** It changes this many lines, each by itself. */
   readonly count: number
   change(line: string): string
-  readonly text: string
-  readonly title: string
+  readonly text: Prose
+  readonly title: Prose
   readonly isPunctuation?: boolean
 }
 
@@ -31,7 +32,7 @@ const blockEndsMax = 3
 const wholeTrialsMax = 16
 
 const spaces = (count: number): string => (count === 1 ? '1 space' : `${count} spaces`)
-const labelOf = (line: string): string => code(/^(?:- )?[^\s:]*/.exec(line.trim())?.[0].replace('{', '') ?? '')
+const labelOf = (line: string): Prose => code(/^(?:- )?[^\s:]*/.exec(line.trim())?.[0].replace('{', '') ?? '')
 const entriesIn = (document: Document): DocumentEntry[] => objectsIn(document).flatMap(({ entries }) => entries)
 
 /** Counts the lines from `at` on, up to the first that ends the block. */
@@ -70,13 +71,13 @@ function* shiftsAt(lines: readonly string[], line: number, columns: ReadonlySet<
     ])) {
       const change = (text: string): string =>
         text && ' '.repeat(Math.max(0, indentOf(text) + shift)) + text.slice(indentOf(text))
-      const problem = `${labelOf(own)} is ${indent === 0 ? 'not indented' : `indented by ${spaces(indent)}`}`
+      const problem = prose`${labelOf(own)} is ${indent === 0 ? 'not indented' : `indented by ${spaces(indent)}`}`
       const below = count === 2 ? 'the line below it' : `the ${count - 1} lines below it`
       const title =
         indent + shift === 0
           ? 'Remove the indentation'
           : `Indent it by ${spaces(indent + shift)}${indent > 0 ? ' in total' : ''}`
-      const text = `${problem}. ${title}${count > 1 ? `, and move ${below} by the same amount` : ''}`
+      const text = prose`${problem}. ${title}${count > 1 ? `, and move ${below} by the same amount` : ''}`
       yield { line, count, change, text, title }
     }
   }
@@ -86,18 +87,23 @@ function* punctuationAt(lines: readonly string[], line: number): Generator<Edit>
   const own = lines[line] ?? ''
   if (own.length > lineLengthMax) return
   const label = labelOf(own)
-  const item = `${label} starts a list item. Put ${code('- ')} before it`
-  const unclosed = (quote: string): [string, string] => [
-    `a quote is not closed. Add the closing ${code(quote)}`,
-    `Add the closing ${code(quote)}`,
+  const item = prose`${label} starts a list item. Put ${code('- ')} before it`
+  const unclosed = (quote: string): [Prose, Prose] => [
+    prose`a quote is not closed. Add the closing ${code(quote)}`,
+    prose`Add the closing ${code(quote)}`,
   ]
-  const edits: [pattern: RegExp, replacement: string, text: string, title: string][] = [
+  const edits: [pattern: RegExp, replacement: Prose, text: Prose, title: Prose][] = [
     [/^( *) {2}(?=[\w"'])/, '$1- ', item, 'Add a dash'],
     [/^( *)(?=[\w"'])/, '$1- ', item, 'Add a dash'],
-    [/^( *)- /, '$1  ', `${label} does not start a new list item. Replace its dash with a space`, 'Remove the dash'],
-    [/^( *)- /, '$1', `${label} is not a list item. Remove its dash`, 'Remove the dash'],
+    [
+      /^( *)- /,
+      '$1  ',
+      prose`${label} does not start a new list item. Replace its dash with a space`,
+      'Remove the dash',
+    ],
+    [/^( *)- /, '$1', prose`${label} is not a list item. Remove its dash`, 'Remove the dash'],
     [/^( *)-(?=[\w"'])/, '$1- ', 'there is no space after the dash of this list item. Add one', 'Add a space'],
-    [/^([ -]*[\w./-]+):(?=\S)/, '$1: ', `there is no space after the colon of ${label}. Add one`, 'Add a space'],
+    [/^([ -]*[\w./-]+):(?=\S)/, '$1: ', prose`there is no space after the colon of ${label}. Add one`, 'Add a space'],
     [
       /^([ -]*\w[\w./-]*) *= *(?!.*: )/,
       '$1: ',
@@ -107,13 +113,13 @@ function* punctuationAt(lines: readonly string[], line: number): Generator<Edit>
     [
       /^([ -]*\w[\w./-]*)(?: *; *| +(?![ =])|$)(?![^"'{#]*: )/,
       '$1: ',
-      `there is no colon after ${code(/\w[\w./-]*/.exec(own)?.[0] ?? '')}. Add one`,
+      prose`there is no colon after ${code(/\w[\w./-]*/.exec(own)?.[0] ?? '')}. Add one`,
       'Add a colon',
     ],
     [
       /^([ -]*[\w./-]+: +| *- +(?=[*@%`]))([*@%`][^']*?|[^'"\s[{][^']*?:(?: [^']*?)?)( +#.*)?$/,
       "$1'$2'$3",
-      `the value of ${label} has a character with a special meaning in YAML. Put the value in quotes`,
+      prose`the value of ${label} has a character with a special meaning in YAML. Put the value in quotes`,
       'Add quotes',
     ],
     [/^([^"]*"[^"]*?)(\]?)$/, '$1"$2', ...unclosed('"')],
@@ -206,27 +212,29 @@ interface Repair extends Candidate {
 }
 
 /** Explains a line that every repair makes part of the text that began above it. */
-function continuation(lines: readonly string[], line: number, repairs: readonly Repair[]): string | undefined {
+function continuation(lines: readonly string[], line: number, repairs: readonly Repair[]): Prose | undefined {
   const isText = ({ edit, result }: Repair): boolean =>
     !edit.isPunctuation && !entriesIn(result).some((entry) => entry.line === line)
   const owner = repairs[0] && entriesIn(repairs[0].result).findLast((entry) => entry.line < line)
   if (!owner?.key || !repairs.every(isText) || isKeyLine(lines[line] ?? '')) return undefined
   const above = lines.slice(owner.line + 1, line).findLast(isContent)
   const indent = above === undefined ? (lines[owner.line] ?? '').indexOf(owner.key) + 2 : indentOf(above)
-  return `this line continues the value of ${code(owner.key)}, so it must be further right than that key. Indent each line of the value by ${spaces(indent)}`
+  return prose`this line continues the value of ${code(owner.key)}, so it must be further right than that key. Indent each line of the value by ${spaces(indent)}`
 }
 
 /** Names the indentation for each parent that a line could have. */
-function possibleParents(lines: readonly string[], line: number, repairs: readonly Repair[]): string {
+function possibleParents(lines: readonly string[], line: number, repairs: readonly Repair[]): Prose {
   const choices = new Map<string, number>()
   for (const { edit, result } of repairs) {
     const parent = entriesIn(result).find((entry) => entry.line === line)?.parent
     if (parent && !edit.isPunctuation) choices.set(parent, indentOf(result.lines[line] ?? ''))
   }
-  const ways = [...choices].map(([parent, indent]) => `by ${spaces(indent)} in total for ${shownField(parent)}`)
+  const ways = [...choices].map(([parent, indent]) => prose`by ${spaces(indent)} in total for ${shownField(parent)}`)
   const remedy =
-    ways.length === 2 ? `Indent it ${ways.join(', or ')}` : 'Line it up with the other fields of the same parent'
-  return `${labelOf(lines[line] ?? '')} is not indented correctly. ${remedy}`
+    ways.length === 2
+      ? prose`Indent it ${joined(ways, ', or ')}`
+      : 'Line it up with the other fields of the same parent'
+  return prose`${labelOf(lines[line] ?? '')} is not indented correctly. ${remedy}`
 }
 
 /** Finds the edits near a line that improve the document most. */
@@ -267,7 +275,7 @@ export function layoutMistake(document: Document, near: number): Mistake | undef
   const parent = count === 1 && !isPunctuation && entriesIn(first.result).find((entry) => entry.line === line)?.parent
   return {
     ...place,
-    text: parent ? `${text}, so that it belongs to ${shownField(parent)}` : text,
+    text: parent ? prose`${text}, so that it belongs to ${shownField(parent)}` : text,
     fix: { title, edits },
   }
 }

@@ -7,6 +7,7 @@ import { isObject } from '../../../api/machinery/json-value.ts'
 import { mustSchemaOf } from '../../../api/machinery/schema.ts'
 import { CliError } from '../../../cli/common/cli-error.ts'
 import { fileLines } from '../../../cli/common/file-text.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { valueAt } from '../../objects/field-path.ts'
 import { code, type Advice } from '../base/advice.ts'
 import { customResources, type ClusterState, type DiscoveredResource } from '../base/cluster-state.ts'
@@ -114,11 +115,11 @@ export function atLine(
   topic: Advice['topic'] = 'syntax',
 ): Advice {
   const place = { path, line: offset + line + 1 }
-  return { topic, text: `Line ${place.line} of ${path === '-' ? 'the manifest' : code(path)}: ${text}`, place }
+  return { topic, text: prose`Line ${place.line} of ${path === '-' ? 'the manifest' : code(path)}: ${text}`, place }
 }
 
 /** Points at a field of the manifest, or at where it is missing. */
-export function atField(manifest: Manifest, field: string, text: string, topic?: Advice['topic']): Advice {
+export function atField(manifest: Manifest, field: string, text: Prose, topic?: Advice['topic']): Advice {
   return atLine(manifest, { line: entryNear(manifest, field)?.line ?? 0, text }, topic)
 }
 

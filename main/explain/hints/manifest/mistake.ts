@@ -1,10 +1,11 @@
 import type { ManifestFix, ManifestMistake, TextEdit, TextRange } from '../../../../preload/contract/manifest-check.ts'
+import type { Prose } from '../../../text/marked-text.ts'
 
 export interface LineAdvice {
   /** Counts from 0 in the document. */
   readonly line: number
   /** It starts with a marked name or a small letter, so that it can follow a line number, and has no full stop. */
-  readonly text: string
+  readonly text: Prose
 }
 
 /** What a rule has found in a document. The terminal shows its line, and the editor its range and fix. */

@@ -1,5 +1,6 @@
 /** Moves an unknown field to its place: under a key that is missing above it, or out to an ancestor. */
 import type { ManifestFix, TextEdit } from '../../../../preload/contract/manifest-check.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { code, only } from '../base/advice.ts'
 import { accepts, isCollection, isJson, objectsIn, valueOf } from './document.ts'
 import type { Document, DocumentEntry, SchemaViolation } from './document.ts'
@@ -72,7 +73,7 @@ export function nestingFix(document: Document, { parent }: UnknownField, holder:
   trial.repair(edits)
   const isLeft = problemsIn(trial.current).some(({ path }) => path === first.path)
   if (trial.current.errorLine !== undefined || isLeft) return undefined
-  return { title: `Put ${moved.length > 1 ? 'them' : 'it'} under ${code(holder)}`, edits }
+  return { title: prose`Put ${moved.length > 1 ? 'them' : 'it'} under ${code(holder)}`, edits }
 }
 
 /** Moves a block left to its `home` in an ancestor. The search for layout rejects that if the block has mistakes of its own. */
@@ -90,5 +91,7 @@ export function outdentFix(document: Document, problem: UnknownField, home: stri
   const after = objectsIn(withLines(document, moved)).flatMap((object) => object.entries)
   const places = new Set(after.map((entry) => `${entry.line} ${entry.path}`))
   const isRestKept = entries.every((entry) => isMoved(entry.line) || places.has(`${entry.line} ${entry.path}`))
-  return isRestKept && places.has(`${line} ${home}`) ? fixTo(document, moved, `Move it to ${code(home)}`) : undefined
+  return isRestKept && places.has(`${line} ${home}`)
+    ? fixTo(document, moved, prose`Move it to ${code(home)}`)
+    : undefined
 }

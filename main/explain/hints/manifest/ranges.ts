@@ -2,6 +2,7 @@
 import type { ManifestFix, TextRange } from '../../../../preload/contract/manifest-check.ts'
 import { isPlainString } from '../../../api/machinery/codec/yaml-scalar.ts'
 import type { YamlNode } from '../../../api/machinery/codec/yaml-tree.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { code } from '../base/advice.ts'
 import { entryNear, isJson, type Document, type DocumentEntry } from './document.ts'
 
@@ -64,7 +65,7 @@ export function scalarFix(
   document: Document,
   node: YamlNode,
   value: string | number | boolean,
-  title = `Change to ${code(String(value))}`,
+  title = prose`Change to ${code(String(value))}`,
 ): ManifestFix | undefined {
   const written = document.text.slice(node.from, node.to).trimEnd()
   if (node.to < 0 || node.kind === 'alias' || node.tag !== '' || /^[|>]|\n/.test(written)) return undefined

@@ -9,6 +9,7 @@ import type { KubeObject } from '../../../api/machinery/object.ts'
 import { mustSchemaOf } from '../../../api/machinery/schema.ts'
 import { applyStrategicMergePatch, StrategicMergeError } from '../../../api/machinery/strategic-merge-patch.ts'
 import type { RejectedWrite } from '../../../control-plane/apiserver/registry/rejected-write.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { causeDetailIn } from '../../diagnosis/rules/failure-messages.ts'
 import { fieldAt, parsePath } from '../../objects/field-path.ts'
 import { code } from '../base/advice.ts'
@@ -88,7 +89,7 @@ export function causedFields(
   const errors = [{ type: reason as FieldErrorType, field, badValue, detail: /map\[|\{".*:/.test(rule) ? '' : rule }]
   if (!resource) {
     const words = quotable(document, rule)
-    return [{ field, isImmutable, text: `${code(field)} is not valid${words ? `. ${serverSays(words)}` : ''}` }]
+    return [{ field, isImmutable, text: prose`${code(field)} is not valid${words ? `. ${serverSays(words)}` : ''}` }]
   }
   const changed = isImmutable ? changedField(cluster, resource, document, namespace, errors) : undefined
   if (changed) return [changed]

@@ -1,6 +1,7 @@
 /** Finds the field that an admission policy or a webhook has refused. They have no typed answer, only their own words. */
 import type { AdmissionRefusal } from '../../../../preload/contract/object-failure.ts'
 import type { Status, ValidatingAdmissionPolicy } from '../../../api/generated/types.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { denialReasonIn } from '../../diagnosis/rules/failure-messages.ts'
 import { code, plain } from '../base/advice.ts'
 import type { ClusterState } from '../base/cluster-state.ts'
@@ -53,12 +54,12 @@ export function deniedFields(
   status: Status,
 ): RefusedField[] {
   const reason = denialReasonIn(status.message)
-  const sentence = (words: string): string => {
+  const sentence = (words: string): Prose => {
     const quoted = quotable(document, words)
     const says = quoted ? `. It says “${quoted}”` : ''
     return denial.reason === 'policy'
-      ? `the admission policy ${code(denial.policy)} refused this object${says}. ${policyPointer(denial)}`
-      : `the admission webhook ${code(denial.webhook)} refused this object${says}`
+      ? prose`the admission policy ${code(denial.policy)} refused this object${says}. ${policyPointer(denial)}`
+      : prose`the admission webhook ${code(denial.webhook)} refused this object${says}`
   }
   const named = (status.details?.causes ?? []).flatMap(({ field, message }) =>
     field ? { field, text: sentence(message || reason) } : [],

@@ -19,6 +19,7 @@ import { mustParseQuantity } from '../../../api/machinery/quantity.ts'
 import { mustSchemaOf } from '../../../api/machinery/schema.ts'
 import { violationsOf } from '../../../control-plane/apiserver/admission/pod-security/evaluate.ts'
 import { checkedOf, containerPath } from '../../../control-plane/apiserver/admission/pod-security/pod-check.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { code } from '../base/advice.ts'
 import type { ClusterState } from '../base/cluster-state.ts'
 import { admissionText, limitText, quotaField, type RefusedField } from './refusal-texts.ts'
@@ -127,15 +128,15 @@ function securityFields(
 ): RefusedField[] {
   const [enforce = '', version = ''] = level.split(':')
   const { policy } = policyOfDefaults({ enforce, 'enforce-version': version })
-  const rule = `namespace ${code(namespace)} enforces the Pod Security level ${code(level)}`
+  const rule = prose`namespace ${code(namespace)} enforces the Pod Security level ${code(level)}`
   return violationsOf(checkedOf(pod), policy.enforce, cluster.release)
     .filter(({ reason }) => checks.includes(reason))
     .flatMap(({ fields }) => fields)
     .map(({ path, needs }) => {
       const name = code(path.replace(/^spec\.(?:\w+\[\d+\]\.)?/, ''))
       const text = needs
-        ? `${rule}. Set ${name} to ${code(needs)}`
-        : `${rule}, which does not allow this value of ${name}. Remove it`
+        ? prose`${rule}. Set ${name} to ${code(needs)}`
+        : prose`${rule}, which does not allow this value of ${name}. Remove it`
       return { field: path, text }
     })
 }
@@ -169,7 +170,10 @@ export function admissionFields(
       const name = `${refusal.side}.${refusal.resource}`
       const field = parts.length === 1 ? amountField(parts[0]!, `resources.${name}`) : 'spec.containers'
       return [
-        { field, text: `${code(name)} does not fit a LimitRange of namespace ${code(namespace)}. Change it to fit` },
+        {
+          field,
+          text: prose`${code(name)} does not fit a LimitRange of namespace ${code(namespace)}. Change it to fit`,
+        },
       ]
     }
     case 'pod-security':

@@ -4,6 +4,7 @@ import type { Service, StatusCause } from '../../../api/generated/types.ts'
 import type { AccessRequest } from '../../../api/kinds/rbac/rule-match.ts'
 import type { JsonObject } from '../../../api/machinery/json-value.ts'
 import { nearestNames } from '../../../api/machinery/nearest-name.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { isAllocatedIn } from '../../diagnosis/rules/failure-messages.ts'
 import { fieldAt, parsePath } from '../../objects/field-path.ts'
 import { code, didYouMean, listOf, only, plain } from '../base/advice.ts'
@@ -12,25 +13,25 @@ import type { ClusterState } from '../base/cluster-state.ts'
 export interface RefusedField {
   /** The manifest need not have it. */
   readonly field: string
-  readonly text: string
+  readonly text: Prose
 }
 
 /** Returns the path in a container for a quota's resource, such as `resources.requests.cpu` for `cpu`. */
 export const quotaField = (resource: string): string =>
   `resources.${/^(?:requests|limits)\./.test(resource) ? resource : `requests.${resource}`}`
 
-export function limitText(range: string, amount: string, { scope, bound, resource, side }: LimitViolation): string {
+export function limitText(range: string, amount: string, { scope, bound, resource, side }: LimitViolation): Prose {
   const rule = {
-    min: `${code(`${side}.${resource}`)} to be at least`,
-    max: `${code(`${side}.${resource}`)} to be at most`,
-    maxLimitRequestRatio: `the ${code(resource)} limit divided by the request to be at most`,
+    min: prose`${code(`${side}.${resource}`)} to be at least`,
+    max: prose`${code(`${side}.${resource}`)} to be at most`,
+    maxLimitRequestRatio: prose`the ${code(resource)} limit divided by the request to be at most`,
   }[bound]
   const owner = { Pod: "containers'", PersistentVolumeClaim: "claim's" }[scope] ?? "container's"
-  return `LimitRange ${code(range)} requires ${rule} ${code(amount)}${scope === 'Pod' ? ' for the whole pod' : ''}. Change the ${owner} ${code('resources')} to fit`
+  return prose`LimitRange ${code(range)} requires ${rule} ${code(amount)}${scope === 'Pod' ? ' for the whole pod' : ''}. Change the ${owner} ${code('resources')} to fit`
 }
 
 /** Names the rule that refused an object, with its current figures. */
-export function admissionText(cluster: ClusterState, namespace: string, refusal: AdmissionRefusal): string | undefined {
+export function admissionText(cluster: ClusterState, namespace: string, refusal: AdmissionRefusal): Prose | undefined {
   switch (refusal.reason) {
     case 'quota-exceeded': {
       const { used = {}, hard = {} } = cluster.snapshot.get('ResourceQuota', refusal.quota, namespace)?.status ?? {}
@@ -39,10 +40,10 @@ export function admissionText(cluster: ClusterState, namespace: string, refusal:
       const figures = hard[resource]
         ? ` to ${plain(hard[resource])} in total, with ${plain(used[resource] ?? '0')} in use`
         : ''
-      return `the object does not fit ResourceQuota ${code(refusal.quota)} in namespace ${code(namespace)}. The quota limits ${code(resource)}${figures}. Use less, or raise the quota`
+      return prose`the object does not fit ResourceQuota ${code(refusal.quota)} in namespace ${code(namespace)}. The quota limits ${code(resource)}${figures}. Use less, or raise the quota`
     }
     case 'quota-unset':
-      return `ResourceQuota ${code(refusal.quota)} requires every container in namespace ${code(namespace)} to set ${listOf(refusal.resources.map(quotaField))}. Add what is missing to each container`
+      return prose`ResourceQuota ${code(refusal.quota)} requires every container in namespace ${code(namespace)} to set ${listOf(refusal.resources.map(quotaField))}. Add what is missing to each container`
     case 'limit-range': {
       const { scope, bound, resource } = refusal
       const texts = cluster.snapshot.list('LimitRange', namespace).flatMap(({ metadata, spec }) =>
@@ -54,40 +55,40 @@ export function admissionText(cluster: ClusterState, namespace: string, refusal:
       return only(texts)
     }
     case 'pod-security':
-      return `namespace ${code(namespace)} enforces the Pod Security level ${code(refusal.level)}, which this pod does not meet. To be admitted, a pod needs other settings for ${listOf(refusal.checks, 'and', 4)}`
+      return prose`namespace ${code(namespace)} enforces the Pod Security level ${code(refusal.level)}, which this pod does not meet. To be admitted, a pod needs other settings for ${listOf(refusal.checks, 'and', 4)}`
     case 'missing-object': {
       const { kind, name } = refusal
       const near = only(nearestNames(name, cluster.snapshot.names(kind, kind === 'ServiceAccount' ? namespace : '')))
-      const where = kind === 'ServiceAccount' ? ` in namespace ${code(namespace)}` : ''
-      return `there is no ${plain(kind)} ${code(name)}${where}. ${near ? didYouMean(near) : 'Create it first'}`
+      const where = kind === 'ServiceAccount' ? prose` in namespace ${code(namespace)}` : ''
+      return prose`there is no ${plain(kind)} ${code(name)}${where}. ${near ? didYouMean(near) : 'Create it first'}`
     }
     case 'policy':
-      return `an admission policy refused the request. ${policyPointer(refusal)}`
+      return prose`an admission policy refused the request. ${policyPointer(refusal)}`
     case 'webhook-denied':
-      return `the admission webhook ${code(refusal.webhook)} refused the request. The error above comes from the webhook, not from the API server itself`
+      return prose`the admission webhook ${code(refusal.webhook)} refused the request. The error above comes from the webhook, not from the API server itself`
     case 'webhook-failed':
-      return `the admission webhook ${code(refusal.webhook)} does not answer, so the API server refuses the requests that it should check. Check the webhook's Service and pods`
+      return prose`the admission webhook ${code(refusal.webhook)} does not answer, so the API server refuses the requests that it should check. Check the webhook's Service and pods`
     default:
       return undefined
   }
 }
 
-export function policyPointer({ isMutating, policy }: Extract<AdmissionRefusal, { reason: 'policy' }>): string {
+export function policyPointer({ isMutating, policy }: Extract<AdmissionRefusal, { reason: 'policy' }>): Prose {
   const type = `${isMutating ? 'mutating' : 'validating'}admissionpolicy`
-  return `To see its rule, run ${code(`kubectl get ${type} ${policy} -o yaml`)}`
+  return prose`To see its rule, run ${code(`kubectl get ${type} ${policy} -o yaml`)}`
 }
 
-export const terminatingText = (namespace: string): string =>
-  `namespace ${code(namespace)} is being deleted, so nothing new can be created in it. Use another namespace`
+export const terminatingText = (namespace: string): Prose =>
+  prose`namespace ${code(namespace)} is being deleted, so nothing new can be created in it. Use another namespace`
 
-export const createNamespaceText = (namespace: string): string =>
-  `Create it first with ${code(`kubectl create namespace ${namespace}`)}`
+export const createNamespaceText = (namespace: string): Prose =>
+  prose`Create it first with ${code(`kubectl create namespace ${namespace}`)}`
 
 /** Says what a user may not do, in one sentence. */
-export function notAllowedText(user: string, request: Omit<AccessRequest, 'group' | 'name'>): string {
+export function notAllowedText(user: string, request: Omit<AccessRequest, 'group' | 'name'>): Prose {
   const { verb, resource, subresource, namespace, isResource, path } = request
   const what = isResource ? [resource, subresource].filter(Boolean).join('/') : path
-  return `${code(user)} is not allowed to ${plain(verb)} ${code(what)} ${namespace ? `in namespace ${code(namespace)}` : 'across the cluster'}`
+  return prose`${code(user)} is not allowed to ${plain(verb)} ${code(what)} ${namespace ? prose`in namespace ${code(namespace)}` : 'across the cluster'}`
 }
 
 /** Explains a Service's field whose node port or cluster IP another Service has. Allocators have no typed error. */
@@ -112,7 +113,9 @@ export function allocatedField(
       ...(spec?.clusterIPs ?? []),
     ].includes(value)
   const holder = cluster.snapshot.list('Service').find(holds)?.metadata
-  const who = holder ? `Service ${code(holder.name)} in namespace ${code(holder.namespace ?? '')}` : 'another Service'
-  const text = `${who} already has the ${isPort ? 'node port' : 'cluster IP'} ${code(value)}. Choose another, or remove this field to get a free one`
+  const who = holder
+    ? prose`Service ${code(holder.name)} in namespace ${code(holder.namespace ?? '')}`
+    : 'another Service'
+  const text = prose`${who} already has the ${isPort ? 'node port' : 'cluster IP'} ${code(value)}. Choose another, or remove this field to get a free one`
   return { field, text }
 }

@@ -11,6 +11,7 @@ import { ValueIndex } from '../../../api/machinery/masking/value-index.ts'
 import { nearestNames } from '../../../api/machinery/nearest-name.ts'
 import { StatusError } from '../../../api/machinery/status-error.ts'
 import { requestFailure } from '../../../control-plane/apiserver/pipeline/request-failure.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { secretMask } from '../../objects/secret-mask.ts'
 import { code, didYouMean, plain, withFullStop } from '../base/advice.ts'
 import type { ClusterState } from '../base/cluster-state.ts'
@@ -68,27 +69,27 @@ function placeReason(
 ): RefusedField | undefined {
   const has = (field: string): boolean => entryNear(document, field)?.path === field
   const orName = (field: string): string => (has(field) ? field : 'metadata.name')
-  const object = `${plain(String(document.value['kind']))} ${code(String(nameIn(document)))}`
+  const object = prose`${plain(String(document.value['kind']))} ${code(String(nameIn(document)))}`
   if (access) {
     const problem = notAllowedText(access.user, { ...access, namespace, subresource: '', isResource: true, path: '' })
-    return { field: 'kind', text: `${problem}. Ask an administrator for that permission` }
+    return { field: 'kind', text: prose`${problem}. Ask an administrator for that permission` }
   }
   if (status.details?.causes?.some(({ reason }) => reason === 'NamespaceTerminating'))
     return { field: orName('metadata.namespace'), text: terminatingText(namespace) }
   if (status.reason === 'NotFound' && status.details?.kind === 'namespaces' && namespace) {
     const near = nearestNames(namespace, snapshot.names('Namespace'))
     const remedy = near.length > 0 ? didYouMean(...near) : createNamespaceText(namespace)
-    return { field: orName('metadata.namespace'), text: `there is no namespace ${code(namespace)}. ${remedy}` }
+    return { field: orName('metadata.namespace'), text: prose`there is no namespace ${code(namespace)}. ${remedy}` }
   }
   if (status.reason === 'AlreadyExists')
     return {
       field: 'metadata.name',
-      text: `${object} already exists. Choose another name, or review again to update it`,
+      text: prose`${object} already exists. Choose another name, or review again to update it`,
     }
   if (status.reason === 'Conflict')
     return {
       field: orName('metadata.resourceVersion'),
-      text: `${object} has changed since this copy was read. Load it again, and repeat your change`,
+      text: prose`${object} has changed since this copy was read. Load it again, and repeat your change`,
     }
   return undefined
 }
@@ -113,8 +114,8 @@ function reasonsOf(cluster: ClusterState, document: Document, namespace: string,
 function undecodedReasons(status: Status): Reason[] {
   return requestFailure(new StatusError(status), '').fields.flatMap(({ field, problem, decoding }): Reason[] => {
     if (decoding === 'mistyped')
-      return [{ field, type: 'wrong-type', topic: 'syntax', text: `${code(field)} ${problem}. Change its value` }]
-    const text = `the API server does not know the field ${code(field)}. Correct its name, or remove it`
+      return [{ field, type: 'wrong-type', topic: 'syntax', text: prose`${code(field)} ${problem}. Change its value` }]
+    const text = prose`the API server does not know the field ${code(field)}. Correct its name, or remove it`
     return decoding === 'unknown' ? [{ field, type: 'unknown-field', topic: 'syntax', text }] : []
   })
 }
@@ -158,7 +159,7 @@ export function placeRefusal(
     const sentence = masked(withFullStop(capitalized(text)))
     return { ...rangeOf(document, field), type, severity: 'error', topic, text: sentence, serverMessage }
   })
-  return [...new Map(mistakes.map((each) => [`${each.from} ${each.text}`, each])).values()].sort(
+  return [...new Map(mistakes.map((each) => [prose`${each.from} ${each.text}`, each])).values()].sort(
     (a, b) => a.from - b.from,
   )
 }

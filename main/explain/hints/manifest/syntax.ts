@@ -1,4 +1,5 @@
 /** Explains a document that is not YAML. */
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { code } from '../base/advice.ts'
 import { codeFence, tabs } from './characters.ts'
 import { isJson, type Document } from './document.ts'
@@ -8,7 +9,7 @@ import { closers, isContent, isQuote, outlineOf, type Opening } from './outline.
 import { lineRange, lineStart } from './ranges.ts'
 import { costOf, fixTo, withLines } from './trial.ts'
 
-const atLine = (document: Document, line: number, text: string): Mistake => ({
+const atLine = (document: Document, line: number, text: Prose): Mistake => ({
   type: 'syntax',
   line,
   ...lineRange(document, line),
@@ -41,7 +42,7 @@ function closings(lines: readonly string[], { character, line, column, due, mism
   return [other ? closed(end - 1, end) : closed(end), ...Array.from(ends, (at) => closed(at))]
 }
 
-function notClosed(document: Document, opening: Opening, text: string): Mistake {
+function notClosed(document: Document, opening: Opening, text: Prose): Mistake {
   const { character, line, column, due } = opening
   const [best, second] = closings(document.lines, opening)
     .filter((lines) => (outlineOf(lines).unclosed?.line ?? Infinity) > line)
@@ -51,7 +52,7 @@ function notClosed(document: Document, opening: Opening, text: string): Mistake 
     .sort((a, b) => a.cost - b.cost)
   const mistake = { ...atLine(document, line, text), from: lineStart(document, line) + column }
   if (!best) return mistake
-  const fix = fixTo(document, best.result.lines, `Add the closing ${code(closers[character]!)}`)
+  const fix = fixTo(document, best.result.lines, prose`Add the closing ${code(closers[character]!)}`)
   const isOnly = second?.cost !== best.cost || !isQuote(character)
   return isOnly ? { ...mistake, fix } : { ...mistake, guess: fix.edits }
 }
@@ -61,15 +62,15 @@ function unclosed(document: Document, errorLine: number): Mistake | undefined {
   if (!opening || opening.line > errorLine) return undefined
   const closer = code(closers[opening.character]!)
   const text = isQuote(opening.character)
-    ? `a quote is not closed. Add the closing ${closer}`
-    : `a ${code(opening.character)} is not closed. Add the missing ${closer}`
+    ? prose`a quote is not closed. Add the closing ${closer}`
+    : prose`a ${code(opening.character)} is not closed. Add the missing ${closer}`
   return notClosed(document, opening, text)
 }
 
 /** Finds quotes that a later one happens to close, so that the document is valid YAML. */
 export function* overlongQuotes(document: Document): Generator<Mistake> {
   for (const { line, column, character } of outlineOf(document.lines).overlong) {
-    const text = `this quote is not closed in its line, so the fields below it are part of the text. Add the closing ${code(character)}`
+    const text = prose`this quote is not closed in its line, so the fields below it are part of the text. Add the closing ${code(character)}`
     yield { ...atLine(document, line, text), from: lineStart(document, line) + column, level: 'remark' }
   }
 }
@@ -107,7 +108,7 @@ function parserError(document: Document, line: number): Mistake | undefined {
     )
   if (problem.startsWith('control characters')) {
     const fix = { title: 'Remove the character', edits: [{ from, to: from + 1, insert: '' }] }
-    const text = `this line has the control character ${code(document.text.charAt(offset))}, which YAML does not allow. Remove it`
+    const text = prose`this line has the control character ${code(document.text.charAt(offset))}, which YAML does not allow. Remove it`
     return { type: 'syntax', line, from, to: from + 1, text, fix }
   }
   if (/escape|hexdecimal/.test(problem))

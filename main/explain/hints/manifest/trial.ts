@@ -1,6 +1,7 @@
 /** Tries a change to a document's lines, to see whether it is a repair. */
 import type { ManifestFix, TextEdit } from '../../../../preload/contract/manifest-check.ts'
 import { DecodeError } from '../../../api/machinery/codec/json.ts'
+import type { Prose } from '../../../text/marked-text.ts'
 import { validationErrors } from '../base/validation.ts'
 import { examine, objectsIn, type Document, type SchemaViolation } from './document.ts'
 import { lineStart } from './ranges.ts'
@@ -54,7 +55,7 @@ export function editsTo(document: Document, lines: readonly string[]): TextEdit[
   })
 }
 
-export const fixTo = (document: Document, lines: readonly string[], title: string): ManifestFix => ({
+export const fixTo = (document: Document, lines: readonly string[], title: Prose): ManifestFix => ({
   title,
   edits: editsTo(document, lines),
 })

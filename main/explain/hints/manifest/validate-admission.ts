@@ -36,6 +36,7 @@ import {
   subjectOf,
 } from '../../../control-plane/apiserver/webhooks/matching.ts'
 import { Random } from '../../../kernel/random.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { code } from '../base/advice.ts'
 import type { ClusterState } from '../base/cluster-state.ts'
 import { servedKind, type AdmissionCompletion } from '../base/validation.ts'
@@ -136,7 +137,7 @@ export function portRangeErrors(cluster: ClusterState, kind: Kind, value: KubeOb
 type Matcher = Pick<MutatingWebhook, 'rules' | 'matchPolicy' | 'namespaceSelector' | 'objectSelector'>
 
 /** Names a mutating webhook or policy that would see the object. Match conditions are taken to hold. */
-export function mutatorOf(cluster: ClusterState, kind: Kind, object: KubeObject, old?: KubeObject): string | undefined {
+export function mutatorOf(cluster: ClusterState, kind: Kind, object: KubeObject, old?: KubeObject): Prose | undefined {
   const subject = subjectOf(attributesOf(kind, object, old))
   if (isExempt(subject)) return undefined
   const listed = <T>(name: string): readonly T[] =>
@@ -153,7 +154,7 @@ export function mutatorOf(cluster: ClusterState, kind: Kind, object: KubeObject,
   const webhook = listed<MutatingWebhookConfiguration>('MutatingWebhookConfiguration')
     .flatMap(({ webhooks = [] }) => webhooks)
     .find(matches)
-  if (webhook) return `the admission webhook ${code(webhook.name)}`
+  if (webhook) return prose`the admission webhook ${code(webhook.name)}`
   const bound = listed<MutatingAdmissionPolicyBinding>('MutatingAdmissionPolicyBinding').map(
     ({ spec }) => spec?.policyName,
   )
@@ -162,5 +163,5 @@ export function mutatorOf(cluster: ClusterState, kind: Kind, object: KubeObject,
       bound.includes(metadata.name) &&
       matches({ ...spec?.matchConstraints, rules: spec?.matchConstraints?.resourceRules ?? [] }),
   )
-  return policy && `MutatingAdmissionPolicy ${code(policy.metadata.name)}`
+  return policy && prose`MutatingAdmissionPolicy ${code(policy.metadata.name)}`
 }

@@ -5,6 +5,7 @@ import type { Kind } from '../../../api/kinds/kind.ts'
 import type { FieldError } from '../../../api/machinery/field-error.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { portsOf } from '../../../control-plane/apiserver/allocation/node-port-selection.ts'
+import { joined, prose, type Prose } from '../../../text/marked-text.ts'
 import { code, plain, withFullStop } from '../base/advice.ts'
 import type { ClusterState, DiscoveredResource } from '../base/cluster-state.ts'
 import { servedKind, validate } from '../base/validation.ts'
@@ -44,9 +45,9 @@ function doubtAbout(
   { value, old }: SentObject,
   sending: Sending,
   others: readonly Document[],
-): string | undefined {
+): Prose | undefined {
   const mutator = mutatorOf(cluster, kind, value, old)
-  if (mutator) return `The API server may still accept it, because ${mutator} can change it first`
+  if (mutator) return prose`The API server may still accept it, because ${mutator} can change it first`
   const { metadata, spec } = resource?.definition ?? {}
   const isStoredVersion = spec?.versions.some(({ name, storage }) => storage && name === kind.version)
   if (old && spec?.conversion?.strategy === 'Webhook' && !isStoredVersion)
@@ -123,14 +124,15 @@ function mistakesIn(
         ? { field, text: immutableText(cluster, resource, object, old, changed, replacement) }
         : explainError(resource, object, error, field)
     const isState = changed !== undefined || dependsOnCluster(error)
-    const rule = changed === undefined ? stateRule : `${code(entry?.path ?? 'spec')} cannot be changed in this way.`
+    const rule =
+      changed === undefined ? stateRule : prose`${code(entry?.path ?? 'spec')} cannot be changed in this way.`
     const meant = isQuoted ? Number(error.badValue) : entry && textOf(entry) === typo?.[0] ? typo?.[1] : undefined
     return {
       ...rangeAt(document, cause),
       type: changed === undefined ? 'invalid' : 'immutable',
       severity: doubt || uncertain.includes(error) ? 'warning' : 'error',
       topic: isState || doubt ? 'cluster' : 'syntax',
-      text: [capitalized(text), ...(doubt ? [doubt] : [])].map(withFullStop).join(' '),
+      text: joined([capitalized(text), ...(doubt ? [doubt] : [])].map(withFullStop), ' '),
       ...(isState ? { rule } : doubt ? { rule: withFullStop(capitalized(text)) } : {}),
       fix: entry && meant !== undefined ? scalarFix(document, entry.node, meant) : undefined,
     }

@@ -2,6 +2,7 @@
 import type { ManifestFix } from '../../../../preload/contract/manifest-check.ts'
 import { resolvePlain } from '../../../api/machinery/codec/yaml-scalar.ts'
 import { targetOf } from '../../../api/machinery/codec/yaml-values.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { code, withArticle } from '../base/advice.ts'
 import type { ScalarShape, Shape } from '../base/shape.ts'
 import { accepts, isCollection, valueOf, type Document, type SchemaViolation } from './document.ts'
@@ -27,7 +28,7 @@ function wrongQuantity(document: Document, { key, node }: WrongType, wanted: Sha
   const [, amount, unit] = /^([\d.]+) ?([kmgtp])(?:i?b|i)$/i.exec(text) ?? []
   const meant = unit && !isCpu ? `${amount}${unit.toUpperCase()}i` : text.replace(/^([\d.]+) (?=\w+$)/, '$1')
   return {
-    text: `${code(text)} is not a valid quantity. Write it like ${isCpu ? '`500m` or `2`' : '`128Mi` or `1Gi`'}`,
+    text: prose`${code(text)} is not a valid quantity. Write it like ${isCpu ? '`500m` or `2`' : '`128Mi` or `1Gi`'}`,
     fix: accepts(wanted, meant) ? scalarFix(document, node, meant) : undefined,
   }
 }
@@ -36,41 +37,41 @@ function wrongScalar(document: Document, problem: WrongType, wanted: ScalarShape
   const { path, parent, node } = problem
   const { text, kind } = targetOf(node)
   const value = valueOf(node)
-  const must = `${shownField(path)} must be ${scalarNouns[wanted.type]}`
+  const must = prose`${shownField(path)} must be ${scalarNouns[wanted.type]}`
   if (wanted.format === 'Quantity') return wrongQuantity(document, problem, wanted)
   if (wanted.format === 'bytes')
     return {
       text:
         document.resource?.kind === 'Secret' && parent === 'data'
           ? "the values in a Secret's `data` must be in base64. Encode this value, or put it under `stringData`"
-          : `${shownField(path)} must be in base64. Encode this value`,
+          : prose`${shownField(path)} must be in base64. Encode this value`,
     }
   if (wanted.format?.endsWith('Time'))
-    return { text: `${shownField(path)} must be a date and time. Write it like \`2025-01-31T12:00:00Z\`` }
+    return { text: prose`${shownField(path)} must be a date and time. Write it like \`2025-01-31T12:00:00Z\`` }
   if (wanted.type === 'string') {
     const fix = scalarFix(document, { ...node, kind: node.kind === 'plain' ? 'string' : node.kind }, text, 'Add quotes')
-    const example = document.resource?.kind === 'Secret' ? '' : `, as in ${code(`"${text}"`)}`
-    return { text: `${must}. Put the value in quotes${example}`, fix }
+    const example = document.resource?.kind === 'Secret' ? '' : prose`, as in ${code(`"${text}"`)}`
+    return { text: prose`${must}. Put the value in quotes${example}`, fix }
   }
   const unquoted = resolvePlain(text)
   if (kind === 'string' && unquoted !== null && String(unquoted) === text && accepts(wanted, unquoted))
     return {
-      text: `${must}. Remove the quotes around the value`,
+      text: prose`${must}. Remove the quotes around the value`,
       fix: scalarFix(document, node, unquoted, 'Remove the quotes'),
     }
   const spelled = numberWords.indexOf(text.toLowerCase())
   const meant = wanted.type === 'boolean' ? resolvePlain(text.toLowerCase()) : spelled < 0 ? null : spelled
-  const change = (problem: string, remedy: string): Explanation =>
+  const change = (problem: Prose, remedy: string): Explanation =>
     meant !== null && accepts(wanted, meant)
-      ? { text: `${must}, ${problem}. Write ${code(String(meant))}`, fix: scalarFix(document, node, meant) }
-      : { text: `${must}, ${problem}. ${remedy}` }
-  if (wanted.type === 'boolean') return change(`not ${code(text)}`, 'Write one of the two, without quotes')
+      ? { text: prose`${must}, ${problem}. Write ${code(String(meant))}`, fix: scalarFix(document, node, meant) }
+      : { text: prose`${must}, ${problem}. ${remedy}` }
+  if (wanted.type === 'boolean') return change(prose`not ${code(text)}`, 'Write one of the two, without quotes')
   if (Number.isInteger(value))
-    return { text: `${code(text)} does not fit in ${shownField(path)}. Use a number with fewer digits` }
-  if (typeof value === 'number') return change(`but ${code(text)} has a fraction`, 'Round it')
+    return { text: prose`${code(text)} does not fit in ${shownField(path)}. Use a number with fewer digits` }
+  if (typeof value === 'number') return change(prose`but ${code(text)} has a fraction`, 'Round it')
   if (typeof value === 'boolean')
-    return change(`but YAML reads ${code(text)} as ${code(String(value))}`, 'Write a number')
-  return change(`but ${code(text)} is text`, 'Write only digits, without a unit')
+    return change(prose`but YAML reads ${code(text)} as ${code(String(value))}`, 'Write a number')
+  return change(prose`but ${code(text)} is text`, 'Write only digits, without a unit')
 }
 
 /** Quotes a line's text that YAML has read as `key: value`. */
@@ -95,27 +96,27 @@ function explained(document: Document, problem: WrongType): Explanation {
   const isList = targetOf(node).kind === 'sequence'
   if (wanted.is === 'list')
     return {
-      text: `${shownField(path)} must be a list. Start each of its items with ${code('- ')}`,
+      text: prose`${shownField(path)} must be a list. Start each of its items with ${code('- ')}`,
       fix: bracketed(document, problem, wanted.items),
     }
   if (wanted.is !== 'scalar') {
     const field = wanted.is === 'object' ? (wanted.required[0] ?? [...wanted.fields.keys()][0]) : undefined
-    const example = field ? `fields such as ${code(field)}` : `${code('key: value')} pairs`
+    const example = field ? prose`fields such as ${code(field)}` : prose`${code('key: value')} pairs`
     const text = isList
-      ? `must not be a list. Give it ${example}, without dashes`
-      : `must not be a single value. Give it ${example}`
-    return { text: `${shownField(path)} ${text}` }
+      ? prose`must not be a list. Give it ${example}, without dashes`
+      : prose`must not be a single value. Give it ${example}`
+    return { text: prose`${shownField(path)} ${text}` }
   }
   if (!isCollection(node)) return wrongScalar(document, problem, wanted)
   if (key === 'matchLabels')
     return {
-      text: `${shownField(parent)} has no ${code(key)} in ${withArticle(document.resource?.kind ?? 'object')}. Put the labels directly under ${shownField(parent)}`,
+      text: prose`${shownField(parent)} has no ${code(key)} in ${withArticle(document.resource?.kind ?? 'object')}. Put the labels directly under ${shownField(parent)}`,
     }
-  const must = `${shownField(path)} must be ${scalarNouns[wanted.type]}`
-  if (isList) return { text: `${must}, not a list. Give it a single value` }
+  const must = prose`${shownField(path)} must be ${scalarNouns[wanted.type]}`
+  if (isList) return { text: prose`${must}, not a list. Give it a single value` }
   const remedy = wanted.type === 'string' ? 'If it is text, put it in quotes' : 'Give it a single value'
   return {
-    text: `${must}, but YAML reads it as ${code('key: value')} pairs. ${remedy}`,
+    text: prose`${must}, but YAML reads it as ${code('key: value')} pairs. ${remedy}`,
     fix: wanted.type === 'string' ? quotedPair(document, problem) : undefined,
   }
 }

@@ -1,6 +1,7 @@
 /** Words that went to the container's program, though they were meant for kubectl or for a shell. */
 import type { Container } from '../../../api/generated/types.ts'
 import { read, type FlagUse } from '../../../api/machinery/flags/reading.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { fieldAt } from '../../objects/field-path.ts'
 import { code, listOf } from '../base/advice.ts'
 import { podOf } from '../kubectl/pods.ts'
@@ -44,7 +45,7 @@ export function flagsBehindDashes(run: KubectlRun): WriteMistake | undefined {
   const names = listOf(strays.map(({ text }) => text.replace(/=.*/s, '')))
   return {
     topic: 'syntax',
-    text: `everything after ${code('--')} went to the container's program. Put ${names} before ${code('--')}`,
+    text: prose`everything after ${code('--')} went to the container's program. Put ${names} before ${code('--')}`,
     argv: [
       ...argv.slice(0, end),
       ...command.filter((_, at) => isStray(at)),
@@ -63,7 +64,7 @@ function unquotedScript({ argv, end }: KubectlRun, words: readonly string[]): Wr
   const isTyped = argv.slice(end + 1).join('\0') === words.join('\0')
   return {
     topic: 'syntax',
-    text: `${code('sh -c')} runs only the next word, ${code(words[2] ?? '')}. Put the whole command in quotes`,
+    text: prose`${code('sh -c')} runs only the next word, ${code(words[2] ?? '')}. Put the whole command in quotes`,
     argv: isTyped ? [...argv.slice(0, end + 3), words.slice(2).join(' ')] : undefined,
   }
 }
@@ -85,7 +86,7 @@ export const wrongWords: WriteRule = (write, run) =>
     const at = run.argv.indexOf(String(value), run.end)
     return {
       topic: 'syntax',
-      text: `${code(String(value))} is taken as the name of one program. Give each word separately, or put ${code('sh')} and ${code('-c')} before it`,
+      text: prose`${code(String(value))} is taken as the name of one program. Give each word separately, or put ${code('sh')} and ${code('-c')} before it`,
       path: path.slice(0, -1),
       argv: at > 0 && words.length === 1 ? run.argv.toSpliced(at, 0, 'sh', '-c') : undefined,
     }

@@ -5,6 +5,7 @@ import { unaffectedBy } from '../../../api/kinds/unaffected.ts'
 import { matchesSelector, selectorFromSet } from '../../../api/machinery/labels.ts'
 import { controllerOf, type KubeObject } from '../../../api/machinery/object.ts'
 import { isPodReady } from '../../../api/machinery/pod.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { valueAt } from '../../objects/field-path.ts'
 import { isSystemNamespace } from '../../objects/workloads.ts'
 import { code, plain, type Advice } from '../base/advice.ts'
@@ -15,14 +16,14 @@ import type { KubectlRun } from '../kubectl/run.ts'
 import { firstOf } from '../base/first-of.ts'
 import { objectOf } from '../base/resource-objects.ts'
 
-type EffectRule = (write: Write, run: KubectlRun) => string | undefined
+type EffectRule = (write: Write, run: KubectlRun) => Prose | undefined
 
 const isLive = ({ metadata, status }: Pod): boolean =>
   !metadata.deletionTimestamp && status?.phase !== 'Succeeded' && status?.phase !== 'Failed'
 
-function workloadText(cluster: ClusterState, pod: KubeObject): string | undefined {
+function workloadText(cluster: ClusterState, pod: KubeObject): Prose | undefined {
   const workload = workloadOf(cluster, pod)
-  return workload && `${plain(workload.resource.kind)} ${code(workload.name)}`
+  return workload && prose`${plain(workload.resource.kind)} ${code(workload.name)}`
 }
 
 /** Reports a pod without a controller, whose new labels put it among one workload's pods in a Service. */
@@ -41,7 +42,7 @@ const strayPod: EffectRule = ({ resource, before, after }, { cluster }) => {
       .filter((each) => each.metadata.name !== name && isLive(each) && selects(each))
     const [workload, ...more] = new Set(others.map((each) => workloadText(cluster, each)))
     if (!workload || more.length > 0) return undefined
-    return `Service ${code(metadata.name)} now selects Pod ${code(name)} as well as the pods of ${workload}. To keep the pod out of the Service, remove its label ${code(added)}`
+    return prose`Service ${code(metadata.name)} now selects Pod ${code(name)} as well as the pods of ${workload}. To keep the pod out of the Service, remove its label ${code(added)}`
   })
 }
 
@@ -60,7 +61,7 @@ const deletedReplicas: EffectRule = ({ resource, after }, { cluster, verb, write
   const kind = plain(owner.resource.kind)
   const pods =
     replicas === 1 ? '1 replica, so the pod will be replaced' : `${replicas} replicas, so the pods will be replaced`
-  return `${kind} ${code(owner.name)} still specifies ${pods}. To remove ${replicas === 1 ? 'it' : 'them'} permanently, delete the ${kind} or scale it to 0`
+  return prose`${kind} ${code(owner.name)} still specifies ${pods}. To remove ${replicas === 1 ? 'it' : 'them'} permanently, delete the ${kind} or scale it to 0`
 }
 
 /** Reports the running pods that a new NoSchedule taint leaves on a node. */
@@ -71,8 +72,10 @@ const stayingPods: EffectRule = ({ resource, before, after }, { cluster, verb })
   const [first, ...more] = unaffectedBy([noScheduleEvictsNothing], { before, after }, around)?.objects ?? []
   if (!first) return undefined
   const staying =
-    more.length > 0 ? `pods such as ${code(first.metadata.name)} stay` : `Pod ${code(first.metadata.name)} stays`
-  return `${code('NoSchedule')} keeps only new pods off ${code(after.metadata.name)}, so ${staying} there. To evict running pods too, use ${code('NoExecute')} or ${code('kubectl drain')}`
+    more.length > 0
+      ? prose`pods such as ${code(first.metadata.name)} stay`
+      : prose`Pod ${code(first.metadata.name)} stays`
+  return prose`${code('NoSchedule')} keeps only new pods off ${code(after.metadata.name)}, so ${staying} there. To evict running pods too, use ${code('NoExecute')} or ${code('kubectl drain')}`
 }
 
 export function unexpectedEffect(run: KubectlRun, writes: readonly Write[]): Advice | undefined {

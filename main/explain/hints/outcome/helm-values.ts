@@ -6,6 +6,7 @@ import type { Chart } from '../../../cli/helm/chart/chart.ts'
 import { computeValues } from '../../../cli/helm/chart/coalesce.ts'
 import type { Rendering } from '../../../cli/helm/machine.ts'
 import { toJson } from '../../../cli/helm/values.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { fieldAt, overlaps } from '../../objects/field-path.ts'
 import { code, didYouMean, listOf, only, state, syntax, withFullStop, type Advice } from '../base/advice.ts'
 import { firstOf } from '../base/first-of.ts'
@@ -91,13 +92,13 @@ function unread(reading: Reading, { chart, values, manifest, previous }: Renderi
         .filter(isRead)
         .map((path) => path.join('.')),
     )
-    const problem = `No template in the chart reads ${code(key)}, so it changed nothing`
-    if (!meant) return state(`${problem}. Run ${code('helm show values')} to list the chart's values`)
+    const problem = prose`No template in the chart reads ${code(key)}, so it changed nothing`
+    if (!meant) return state(prose`${problem}. Run ${code('helm show values')} to list the chart's values`)
     const argv = reading.argv.map((word) =>
       word.replace(/(?<=^|,|^--set[\w-]*=)[^,=]+(?==)/g, (each) => (each === key ? meant : each)),
     )
     return state(
-      `${problem}. ${didYouMean(meant)}`,
+      prose`${problem}. ${didYouMean(meant)}`,
       argv.join() === reading.argv.join() ? undefined : asUpgrade(reading, argv),
     )
   }
@@ -110,7 +111,7 @@ function unread(reading: Reading, { chart, values, manifest, previous }: Renderi
       ? previous.manifest === manifest || (typeof value === 'string' && !manifest.includes(value))
       : typeof value !== 'string' || !manifest.includes(value)
     if (!gate || !isUnused || value === fieldAt(defaults, path) || !useOf(reading, 'set')?.value) return undefined
-    const text = `${code(path.join('.'))} has no effect while ${code(gate.join('.'))} is ${code('false')}. Set that to ${code('true')} as well`
+    const text = prose`${code(path.join('.'))} has no effect while ${code(gate.join('.'))} is ${code('false')}. Set that to ${code('true')} as well`
     return state(text, asUpgrade(reading, withWords(reading, '--set', `${gate.join('.')}=true`)))
   })
 }
@@ -128,7 +129,7 @@ function dropped(reading: Reading, { chart, values, previous }: Rendering): Advi
       String(fieldAt(previous.values, path)) !== String(fieldAt(chart.values, path)),
   )
   if (lost.length === 0) return undefined
-  const text = `The upgrade dropped what you had set earlier for ${listOf(lost.map((path) => path.join('.')))}. An upgrade with ${code('--set')} starts from the chart's defaults, unless you add ${code('--reuse-values')}`
+  const text = prose`The upgrade dropped what you had set earlier for ${listOf(lost.map((path) => path.join('.')))}. An upgrade with ${code('--set')} starts from the chart's defaults, unless you add ${code('--reuse-values')}`
   // That flag would now reuse the values of this revision, so the correction gives the old ones again.
   const pairs = lost.map((path) => [path.join('.'), fieldAt(previous.values, path)] as const)
   const isPlain =
@@ -155,7 +156,7 @@ function hidden(reading: Reading, { chart, values, manifest, previous }: Renderi
   )
   if (!path) return undefined
   return state(
-    `The chart's new default for ${code(path.join('.'))} changed nothing, because the release kept the value that you set earlier. Set the new value yourself, or drop all earlier values with ${code('--reset-values')}`,
+    prose`The chart's new default for ${code(path.join('.'))} changed nothing, because the release kept the value that you set earlier. Set the new value yourself, or drop all earlier values with ${code('--reset-values')}`,
   )
 }
 
@@ -165,7 +166,7 @@ function prefixed(reading: Reading): Advice | undefined {
   const argv = reading.argv.map((word) => word.replace(prefix, ''))
   if (argv.join() === reading.argv.join()) return undefined
   return syntax(
-    `This value changed nothing, because ${code('.Values.')} belongs only in templates. Remove it from the value's name`,
+    prose`This value changed nothing, because ${code('.Values.')} belongs only in templates. Remove it from the value's name`,
     asUpgrade(reading, argv),
   )
 }
@@ -174,5 +175,8 @@ export function valuesAdvice(reading: Reading, rendering: Rendering): Advice | u
   const [unused, lost] = [prefixed(reading) ?? unread(reading, rendering), dropped(reading, rendering)]
   if (!unused || !lost) return unused ?? lost ?? hidden(reading, rendering)
   const restored = lost.argv?.slice(reading.argv.length)
-  return state(`${withFullStop(unused.text)} ${lost.text}`, unused.argv && restored && [...unused.argv, ...restored])
+  return state(
+    prose`${withFullStop(unused.text)} ${lost.text}`,
+    unused.argv && restored && [...unused.argv, ...restored],
+  )
 }

@@ -3,6 +3,7 @@ import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import { read, useOf, withWords } from '../../../api/machinery/flags/reading.ts'
 import type { Rendering } from '../../../cli/helm/machine.ts'
 import { programOf } from '../../../node/runtime/processes/user-commands.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { pathText } from '../../objects/field-path.ts'
 import { code, plain, syntax, withFullStop, type Advice } from '../base/advice.ts'
 import type { Scene, Write } from '../base/scene.ts'
@@ -90,16 +91,16 @@ async function repaired(
   if (!created) return (await reaches(run, argv)) ? { ...advice, argv } : advice
   const { kind } = created.resource
   const meant = kubectlRun({ ...run, argv })
-  const leftover = `${plain(kind)} ${code(created.after.metadata.name)}`
+  const leftover = prose`${plain(kind)} ${code(created.after.metadata.name)}`
   // The command was meant to create nothing, or to create it elsewhere.
   if (useOf(meant, 'dry-run') || meant.namespace !== run.namespace)
     return {
       topic,
-      text: `${withFullStop(advice.text)} ${leftover} was created by mistake`,
+      text: prose`${withFullStop(advice.text)} ${leftover} was created by mistake`,
       argv: (await reaches(run, argv)) ? argv : undefined,
     }
   if (fixedKinds.includes(kind))
-    return { topic, text: `${withFullStop(advice.text)} Delete ${leftover} before you try again` }
+    return { topic, text: prose`${withFullStop(advice.text)} Delete ${leftover} before you try again` }
   const manifest = useOf(meant, 'output') ? undefined : withWords(meant, '--dry-run=client', '-o', 'yaml')
   if (!manifest || !(await tryKubectl(run, manifest, false)).passed) return advice
   // A binding's role cannot change, but `auth reconcile` creates the binding anew.
@@ -117,7 +118,7 @@ function ignoredPatch(run: KubectlRun): Advice | undefined {
     run.writes.length === 0 && /^\s*\{\s*"status"\s*:|"path"\s*:\s*"\/status\//.test(useOf(run, 'patch')?.value ?? '')
   if (isStatus && resource.subresources.includes('status'))
     return syntax(
-      `A patch of the object itself does not change its ${code('status')}. Add ${code('--subresource=status')}`,
+      prose`A patch of the object itself does not change its ${code('status')}. Add ${code('--subresource=status')}`,
       withWords(run, '--subresource=status'),
     )
   return resource.builtIn ? wrongPatch(run, resource)?.otherwise : undefined
@@ -177,7 +178,7 @@ export async function reachingAim(scene: Scene, advice: Advice | undefined): Pro
   return {
     topic: mistake.topic === 'cluster' ? 'cluster' : advice.topic,
     rule: advice.rule,
-    text: `${withFullStop(advice.text)} ${mistake.finding ? 'That alone would not be enough.' : 'Also,'} ${mistake.text}`,
+    text: prose`${withFullStop(advice.text)} ${mistake.finding ? 'That alone would not be enough.' : 'Also,'} ${mistake.text}`,
     finding: mistake.finding,
     argv,
   }

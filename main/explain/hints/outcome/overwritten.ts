@@ -5,6 +5,7 @@ import { jsonEqual } from '../../../api/machinery/equality.ts'
 import { controllerOf } from '../../../api/machinery/object.ts'
 import { parseYaml } from '../../../api/machinery/codec/yaml.ts'
 import { isObject } from '../../../api/machinery/json-value.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { fieldAt, valueAt } from '../../objects/field-path.ts'
 import { code, listOf, only, plain, syntax, type Advice } from '../base/advice.ts'
 import { containersOf } from '../../objects/relations/pod-template.ts'
@@ -26,7 +27,7 @@ export function lostInManifest({ manifests, cluster, verb }: KubectlRun): Advice
     if (second)
       return atLine(manifest, {
         line: second.line,
-        text: `a second object starts here, and it has replaced the first. Put a line with ${code('---')} above it`,
+        text: prose`a second object starts here, and it has replaced the first. Put a line with ${code('---')} above it`,
       })
     const lost = firstOf(repeated, ({ path, line, key, node }) => {
       const first = entries.find((each) => each.path === path)
@@ -34,7 +35,7 @@ export function lostInManifest({ manifests, cluster, verb }: KubectlRun): Advice
       return first && !isSame
         ? {
             line,
-            text: `this ${code(key)} has replaced the one in line ${manifest.offset + first.line + 1}. Merge the two, or start a new list item with ${code('-')}`,
+            text: prose`this ${code(key)} has replaced the one in line ${manifest.offset + first.line + 1}. Merge the two, or start a new list item with ${code('-')}`,
           }
         : undefined
     })
@@ -60,20 +61,20 @@ export function lostInManifest({ manifests, cluster, verb }: KubectlRun): Advice
 /** Finds a flag that had no effect: an empty selector, or the first of two that take one value. */
 export function ignoredFlag(run: KubectlRun): Advice | undefined {
   if (useOf(run, 'selector')?.value?.trim() === '')
-    return syntax(`An empty selector selects everything. Put a label after ${code('-l')}`)
+    return syntax(prose`An empty selector selects everything. Put a label after ${code('-l')}`)
   return firstOf(['selector', 'field-selector', 'labels', 'patch', 'image', 'port'], (name) => {
     const [first, second, third] = run.flags.filter(
       ({ flag }) => flag?.name === name && /^(?:string|int)$/.test(flag.type),
     )
     if (!first?.flag || !second || first.value === second.value) return undefined
-    const problem = `Only the last ${code(spelling(first.flag))} counts, so ${code(first.value ?? '')} was ignored`
-    if (!/selector|labels/.test(name)) return syntax(`${problem}. Use the flag only once`)
+    const problem = prose`Only the last ${code(spelling(first.flag))} counts, so ${code(first.value ?? '')} was ignored`
+    if (!/selector|labels/.test(name)) return syntax(prose`${problem}. Use the flag only once`)
     const argv = without({ ...run, argv: withFlag(run, name, `${first.value},${second.value}`) }, first)
     const isOneKey = first.value?.split('=')[0] === second.value?.split('=')[0]
     if (isOneKey && name === 'selector')
-      return syntax(`${problem}. To match several values, write ${code('KEY in (A,B)')}`)
+      return syntax(prose`${problem}. To match several values, write ${code('KEY in (A,B)')}`)
     return syntax(
-      `${problem}. Use the flag once, and join the values with a comma`,
+      prose`${problem}. Use the flag once, and join the values with a comma`,
       run.verb === 'get' && !third ? argv : undefined,
     )
   })
@@ -93,18 +94,18 @@ export const patchedContainers: WriteRule = ({ before, after, resource }, run) =
     if (!added || !namesake || added.command || added.args || now.length <= old.length) return undefined
     return {
       topic: 'cluster',
-      text: `the patch added a second container, because it names ${code(added.name)} and the ${plain(resource.kind)}'s container is called ${code(namesake.name)}. Undo the change, and patch again with that name`,
+      text: prose`the patch added a second container, because it names ${code(added.name)} and the ${plain(resource.kind)}'s container is called ${code(namesake.name)}. Undo the change, and patch again with that name`,
     }
   }
   const lost = firstOf(type === 'merge' ? old : [], (container) => {
     const kept = now.find(({ name }) => name === container.name)
     const fields = kept ? Object.keys(container).filter((key) => !(key in kept)) : []
-    return fields.length > 0 ? `container ${code(container.name)} lost its ${listOf(fields)}` : undefined
+    return fields.length > 0 ? prose`container ${code(container.name)} lost its ${listOf(fields)}` : undefined
   })
   return lost
     ? {
         topic: 'cluster',
-        text: `${code('--type=merge')} replaces whole lists, so ${lost}. Undo the change, and patch again without ${code('--type')}`,
+        text: prose`${code('--type=merge')} replaces whole lists, so ${lost}. Undo the change, and patch again without ${code('--type')}`,
       }
     : undefined
 }
@@ -127,7 +128,7 @@ export const replacedList: WriteRule = ({ before }, run) => {
         return undefined
       return {
         topic: 'cluster',
-        text: `${code('add')} replaced the whole list. Undo the change, and use the path ${code(`${String(path)}/-`)} to append one item`,
+        text: prose`${code('add')} replaced the whole list. Undo the change, and use the path ${code(`${String(path)}/-`)} to append one item`,
       }
     },
   )
@@ -149,7 +150,7 @@ export const resetReplicas: WriteRule = ({ before, after, resource }, { verb, ma
     return undefined
   return {
     topic: 'cluster',
-    text: `${code('replicas')} is no longer in the manifest, so it went from ${old} back to ${String(now)}. Scale the ${plain(resource.kind)} again. Later applies will not change the number`,
+    text: prose`${code('replicas')} is no longer in the manifest, so it went from ${old} back to ${String(now)}. Scale the ${plain(resource.kind)} again. Later applies will not change the number`,
     path: ['spec'],
   }
 }
@@ -163,13 +164,13 @@ export const changedDownstream: WriteRule = ({ before, after, resource }, { clus
   if (resource.kind === 'Pod' && staticManifestOf(after as Pod))
     return {
       topic: 'cluster',
-      text: `the kubelet ignores this change to ${code(name)}. ${changeAtSource(cluster, after)}`,
+      text: prose`the kubelet ignores this change to ${code(name)}. ${changeAtSource(cluster, after)}`,
     }
   const owner = controllerOf(after)
   if (resource.kind === 'ReplicaSet' && owner?.kind === 'Deployment')
     return {
       topic: 'cluster',
-      text: `Deployment ${code(owner.name)} manages this ReplicaSet, and undoes your change. Change the Deployment instead`,
+      text: prose`Deployment ${code(owner.name)} manages this ReplicaSet, and undoes your change. Change the Deployment instead`,
     }
   const replicas = Number(valueAt(after, 'spec.replicas'))
   if (verb !== 'scale' || replicas === 0) return undefined
@@ -181,6 +182,6 @@ export const changedDownstream: WriteRule = ({ before, after, resource }, { clus
     return undefined
   return {
     topic: 'cluster',
-    text: `HorizontalPodAutoscaler ${code(scaler.metadata.name)} keeps ${code(name)} between ${scaler.spec.minReplicas ?? 1} and ${scaler.spec.maxReplicas} replicas. Change the autoscaler's ${code('minReplicas')} or ${code('maxReplicas')} instead`,
+    text: prose`HorizontalPodAutoscaler ${code(scaler.metadata.name)} keeps ${code(name)} between ${scaler.spec.minReplicas ?? 1} and ${scaler.spec.maxReplicas} replicas. Change the autoscaler's ${code('minReplicas')} or ${code('maxReplicas')} instead`,
   }
 }

@@ -5,6 +5,7 @@ import { useOf, withFlag } from '../../../api/machinery/flags/reading.ts'
 import { jsonEqual } from '../../../api/machinery/equality.ts'
 import { apiVersionOf } from '../../../api/kinds/kind.ts'
 import { nearestNames } from '../../../api/machinery/nearest-name.ts'
+import { prose } from '../../../text/marked-text.ts'
 import type { Finding } from '../../diagnosis/diagnosis.ts'
 import { findingForData, findingForWrite } from '../../diagnosis/written.ts'
 import { parsePath } from '../../objects/field-path.ts'
@@ -81,7 +82,7 @@ export const bindsUser: WriteRule = ({ resource, before, after }, run) => {
     if (isOld || subject.kind !== 'User' || !hasAccount) return undefined
     return {
       topic: 'cluster',
-      text: `this binding is for a user called ${code(subject.name)}, not for the ServiceAccount of that name. Bind the ServiceAccount instead`,
+      text: prose`this binding is for a user called ${code(subject.name)}, not for the ServiceAccount of that name. Bind the ServiceAccount instead`,
       path: ['subjects', index],
       argv: subjects.length === 1 ? swapped(run, 'user', `--serviceaccount=${namespace}:${subject.name}`) : undefined,
     }
@@ -106,11 +107,11 @@ export const emptyRule: WriteRule = ({ resource, before, after }, { cluster }) =
       if (!meant) return undefined
       const isGroup = meant.plural === name
       const remedy = isGroup
-        ? `Add its API group, ${code(meant.group || '""')}, to ${code('apiGroups')}`
-        : `RBAC accepts only the plural name, so write ${code(meant.plural)}`
+        ? prose`Add its API group, ${code(meant.group || '""')}, to ${code('apiGroups')}`
+        : prose`RBAC accepts only the plural name, so write ${code(meant.plural)}`
       return {
         topic: 'syntax',
-        text: `this rule grants nothing on ${code(name)}. ${remedy}`,
+        text: prose`this rule grants nothing on ${code(name)}. ${remedy}`,
         path: ['rules', index, isGroup ? 'apiGroups' : 'resources'],
       }
     })
@@ -155,8 +156,8 @@ export const missingClass: WriteRule = (write, run) => {
   if (!meant) return undefined
   const finding = findingOf(write, run)
   const found = finding && mistakeFrom(finding, write, undefined)
-  const remedy = `Delete the claim, and create it again with ${code(`storageClassName: ${meant}`)}`
-  return found && { ...found, text: `${withFullStop(found.text)} ${remedy}` }
+  const remedy = prose`Delete the claim, and create it again with ${code(`storageClassName: ${meant}`)}`
+  return found && { ...found, text: prose`${withFullStop(found.text)} ${remedy}` }
 }
 
 /** Finds a new ConfigMap or Secret without the key that a waiting pod needs. */
@@ -181,7 +182,7 @@ export const ignoredNamespace: WriteRule = ({ resource, before }, run) => {
   const use = useOf(run, 'namespace')
   if (!use || before || resource.kind !== 'ClusterRoleBinding' || run.name !== 'kubectl create clusterrolebinding')
     return undefined
-  const text = `a ClusterRoleBinding has no namespace, so this one grants its role in the whole cluster. To grant it only in ${code(run.namespace)}, delete the binding and use ${code('kubectl create rolebinding')}`
+  const text = prose`a ClusterRoleBinding has no namespace, so this one grants its role in the whole cluster. To grant it only in ${code(run.namespace)}, delete the binding and use ${code('kubectl create rolebinding')}`
   return { topic: 'syntax', text }
 }
 
@@ -195,7 +196,7 @@ export function emptyContext(run: KubectlRun): WriteMistake | undefined {
   if (!meant) return undefined
   return {
     topic: 'cluster',
-    text: `there is no namespace ${code(namespace)}. ${didYouMean(meant)}`,
+    text: prose`there is no namespace ${code(namespace)}. ${didYouMean(meant)}`,
     argv: withFlag(run, 'namespace', meant),
   }
 }

@@ -3,6 +3,7 @@ import type { Redirect } from 'unbash'
 import { useOf, withWords } from '../../../api/machinery/flags/reading.ts'
 import type { LineReport } from '../../../node-commands/host/line-reports.ts'
 import { programOf } from '../../../node/runtime/processes/user-commands.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { code, listOf, syntax, type Advice } from '../base/advice.ts'
 import type { Scene } from '../base/scene.ts'
 import { hasFlag, kubectlRun, type KubectlRun } from '../kubectl/run.ts'
@@ -31,7 +32,7 @@ function redirectedOnNode(run: KubectlRun, { line, typed }: TypedLine): Advice |
   const isCopy = words[0] === 'cat' && /^\/(?!root\/|home\/|opt\/)/.test(target)
   if (!isCopy && !/^(?:echo|printf)$/.test(words[0] ?? '')) return undefined
   const script = `${words.map(quoted).join(' ')} ${redirect.operator} ${quoted(target)}`
-  const text = `${code(target)} was written on ${code(run.machine)}, because the shell there handled the ${code(redirect.operator)}. To write a file in the container, put the whole command in ${code('sh -c')} with quotes`
+  const text = prose`${code(target)} was written on ${code(run.machine)}, because the shell there handled the ${code(redirect.operator)}. To write a file in the container, put the whole command in ${code('sh -c')} with quotes`
   return { ...syntax(text, [...run.argv.slice(0, run.end + 1), 'sh', '-c', script]), holdsRedirects: true }
 }
 
@@ -49,7 +50,7 @@ function continuedOnNode(run: KubectlRun, { line, typed, commands }: TypedLine):
   const isBareShell = next.words.length === 1 && /^(?:\/bin\/)?(?:ba)?sh$/.test(program)
   if (!isBareShell && !(hasFailed && isRelated)) return undefined
   return syntax(
-    `${code(program)} ran on ${code(run.machine)}, because the shell there ends the kubectl command at ${code(joint)}. To run both commands in the container, put them in one ${code('sh -c')} with quotes`,
+    prose`${code(program)} ran on ${code(run.machine)}, because the shell there ends the kubectl command at ${code(joint)}. To run both commands in the container, put them in one ${code('sh -c')} with quotes`,
   )
 }
 
@@ -63,9 +64,9 @@ const isOwn = ({ line, commands }: TypedLine, name: string): boolean =>
   ) || new RegExp(`(?:^|[;&\\n] *)${name}=`).test(line.text)
 
 function inValueAdvice({ machine }: KubectlRun, value: string): Advice {
-  const replaced = value.includes('$$') ? `${code('$$')} with its process ID` : `${code('$…')} with nothing`
+  const replaced = value.includes('$$') ? prose`${code('$$')} with its process ID` : prose`${code('$…')} with nothing`
   return syntax(
-    `The shell on ${code(machine)} replaced ${replaced}. Put a value that contains ${code('$')} in single quotes`,
+    prose`The shell on ${code(machine)} replaced ${replaced}. Put a value that contains ${code('$')} in single quotes`,
   )
 }
 
@@ -86,14 +87,17 @@ function expandedOnNode(run: KubectlRun, typedLine: TypedLine): Advice | undefin
     const isPid = !isInContainer && value.includes('$$')
     if (!isPid && (name === undefined || isOwn(typedLine, name))) return undefined
     if (!isInContainer) return inValueAdvice(run, value)
-    const problem = `The shell on ${code(run.machine)} replaced ${code(`$${name}`)} with ${isEmptied ? 'nothing' : 'its own value'}`
+    const problem = prose`The shell on ${code(run.machine)} replaced ${code(`$${name}`)} with ${isEmptied ? 'nothing' : 'its own value'}`
     const words = typedWords.slice(dashes + 1)
     const script =
       words[1]?.value === '-c'
         ? words.map((word) => word.value)
         : ['sh', '-c', words.map((word) => word.text).join(' ')]
-    const remedy = `To get the container's value, put the command in ${code('sh -c')} with single quotes`
-    return syntax(`${problem}. ${remedy}`, run.verb === 'exec' ? [...argv.slice(0, end + 1), ...script] : undefined)
+    const remedy = prose`To get the container's value, put the command in ${code('sh -c')} with single quotes`
+    return syntax(
+      prose`${problem}. ${remedy}`,
+      run.verb === 'exec' ? [...argv.slice(0, end + 1), ...script] : undefined,
+    )
   })
 }
 
@@ -116,8 +120,8 @@ export function emptyVariable({ typedWords, argv, exitCode, writes }: Scene): Ad
   if (names.length === 0) return undefined
   return syntax(
     new Set(names).size > 1
-      ? `${listOf(names)} are empty in this shell, so the command got nothing in their place. Set the variables first`
-      : `${listOf(names)} is empty in this shell, so the command got nothing in its place. Set the variable first`,
+      ? prose`${listOf(names)} are empty in this shell, so the command got nothing in their place. Set the variables first`
+      : prose`${listOf(names)} is empty in this shell, so the command got nothing in its place. Set the variable first`,
   )
 }
 
@@ -139,7 +143,7 @@ function expandedInManifest(run: KubectlRun, typedLine: TypedLine): Advice | und
     const name = line?.match(variable)?.[0]
     if (!name || isOwn(typedLine, name.replace(/\W/g, ''))) return undefined
     return syntax(
-      `The shell replaced ${code(name)} in the manifest with nothing. To keep it, put the delimiter in quotes, as in ${code(`<<'${delimiter?.value}'`)}`,
+      prose`The shell replaced ${code(name)} in the manifest with nothing. To keep it, put the delimiter in quotes, as in ${code(`<<'${delimiter?.value}'`)}`,
     )
   })
 }
@@ -165,10 +169,10 @@ function missingFormat(run: KubectlRun, { typed, commands }: TypedLine): Advice 
   const [stored] = run.writes
   if (stored && !isPiped)
     return syntax(
-      `The ${stored.resource.kind} was also created in the cluster. To write only its manifest, use ${code(`--dry-run=client -o ${format}`)}`,
+      prose`The ${stored.resource.kind} was also created in the cluster. To write only its manifest, use ${code(`--dry-run=client -o ${format}`)}`,
     )
   if (useOf(run, 'output')) return undefined
-  const text = `${target ? code(target) : 'The next command'} received kubectl's ${run.verb === 'get' ? 'table' : 'message'}, not a manifest. Add ${code(`-o ${format}`)}`
+  const text = prose`${target ? code(target) : 'The next command'} received kubectl's ${run.verb === 'get' ? 'table' : 'message'}, not a manifest. Add ${code(`-o ${format}`)}`
   return syntax(text, stored ? undefined : withWords(run, '-o', format))
 }
 

@@ -1,6 +1,7 @@
 /** Values that are valid, but are stored as something other than what the user meant. */
 import { canonicalQuantity, floatOf, parseQuantity } from '../../../api/machinery/quantity.ts'
 import { useOf } from '../../../api/machinery/flags/reading.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { fieldAt, type Leaf } from '../../objects/field-path.ts'
 import { code, didYouMean, listOf } from '../base/advice.ts'
 import type { Write } from '../base/scene.ts'
@@ -25,7 +26,7 @@ function wrongAmount({ path, value }: Leaf, argv: readonly string[], kind: strin
     parseQuantity(text) !== undefined && canonicalQuantity(text) === canonicalQuantity(String(value))
   const typed = argv.flatMap((word) => word.match(pattern) ?? []).find(isIt) ?? String(value)
   const number = typed.replace(/[a-z]+$/i, '')
-  const mistake = (text: string, meant: string): WriteMistake => ({
+  const mistake = (text: Prose, meant: string): WriteMistake => ({
     topic: 'syntax',
     text,
     path,
@@ -34,7 +35,7 @@ function wrongAmount({ path, value }: Leaf, argv: readonly string[], kind: strin
   if (/(?:^|\.)cpu$/.test(key)) {
     if (amount < (kind === 'ResourceQuota' || kind === 'Node' ? 1e6 : coresMax)) return undefined
     const millis = amount < 1e6 ? `${amount}m` : `${number}m`
-    const text = `${code(`${key}: ${typed}`)} means ${amount.toLocaleString('en-US')} whole CPUs. For thousandths of a CPU, write ${code(millis)}`
+    const text = prose`${code(`${key}: ${typed}`)} means ${amount.toLocaleString('en-US')} whole CPUs. For thousandths of a CPU, write ${code(millis)}`
     return mistake(text, millis)
   }
   if (
@@ -46,8 +47,8 @@ function wrongAmount({ path, value }: Leaf, argv: readonly string[], kind: strin
   const isMilli = typed.endsWith('m')
   const count = isMilli ? Number(number) : amount
   const meant = `${count}${count < (key.endsWith('memory') ? 16 : 128) && !isMilli ? 'Gi' : 'Mi'}`
-  const why = isMilli ? `${code('m')} means thousandths` : 'it has no unit'
-  return mistake(`${code(`${key}: ${typed}`)} is ${amount} bytes, because ${why}. ${didYouMean(meant)}`, meant)
+  const why = isMilli ? prose`${code('m')} means thousandths` : 'it has no unit'
+  return mistake(prose`${code(`${key}: ${typed}`)} is ${amount} bytes, because ${why}. ${didYouMean(meant)}`, meant)
 }
 
 /** As decimal numbers, these are permissions that no one wants. */
@@ -55,7 +56,7 @@ const octalModes: readonly unknown[] = [400, 440, 444, 500]
 
 function decimalMode({ path, value }: Leaf): WriteMistake | undefined {
   if (!/^(?:defaultMode|mode)$/.test(String(path.at(-1))) || !octalModes.includes(value)) return undefined
-  const text = `${code(String(value))} is read as a decimal number, which gives the permissions ${code(`0${Number(value).toString(8)}`)}. Write ${code(`0${value}`)} in YAML, or ${code(parseInt(String(value), 8))} in JSON`
+  const text = prose`${code(String(value))} is read as a decimal number, which gives the permissions ${code(`0${Number(value).toString(8)}`)}. Write ${code(`0${value}`)} in YAML, or ${code(parseInt(String(value), 8))} in JSON`
   return { topic: 'syntax', text, path }
 }
 
@@ -102,10 +103,10 @@ export const joinedPairs: WriteRule = (write, run) =>
       use?.length ?? 1,
       ...pairs.map((pair) => (flag ? `${flag}=${pair}` : pair)),
     )
-    const remedy = flag ? `Give each pair its own ${code(flag)}` : 'Separate the pairs with spaces'
+    const remedy = flag ? prose`Give each pair its own ${code(flag)}` : 'Separate the pairs with spaces'
     return {
       topic: 'syntax',
-      text: `only ${code(key)} was set, and ${listOf(keys.slice(1))} became part of its value. ${remedy}`,
+      text: prose`only ${code(key)} was set, and ${listOf(keys.slice(1))} became part of its value. ${remedy}`,
       path,
       argv,
     }
@@ -114,7 +115,7 @@ export const joinedPairs: WriteRule = (write, run) =>
 export const keptQuotes: WriteRule = (write, run) => {
   const quoted = useOf(run, 'from-env-file') && settingsOf(write).find(({ value }) => /^(["']).*\1$/.test(value))
   if (!quoted) return undefined
-  const text = `${code('--from-env-file')} stored the quotes as part of the value of ${code(quoted.key)}. Remove the quotes from the file`
+  const text = prose`${code('--from-env-file')} stored the quotes as part of the value of ${code(quoted.key)}. Remove the quotes from the file`
   return { topic: 'syntax', text }
 }
 
@@ -126,7 +127,7 @@ export const wholeFile: WriteRule = (write, run) =>
     if (/^apiVersion: v1$/m.test(value) && value.split('\n').includes(`kind: ${kind}`))
       return {
         topic: 'syntax',
-        text: `${code(key)} is itself the manifest of a ${kind}, but it was stored as a single value. To create the object that it describes, use ${code('kubectl apply -f')}`,
+        text: prose`${code(key)} is itself the manifest of a ${kind}, but it was stored as a single value. To create the object that it describes, use ${code('kubectl apply -f')}`,
       }
     const isCredential = /(?:user(?:name)?|pass(?:word)?|token|secret)(?:\.txt)?$/i.test(key)
     // A line of htpasswd, JSON or settings is read as a file, and may end in a newline.
@@ -134,7 +135,7 @@ export const wholeFile: WriteRule = (write, run) =>
     if (kind !== 'Secret' || !word.test(value)) return undefined
     return {
       topic: 'syntax',
-      text: `the value of ${code(key)} includes the newline at the end of its file. Write the file with ${code('echo -n')}, which adds no newline`,
+      text: prose`the value of ${code(key)} includes the newline at the end of its file. Write the file with ${code('echo -n')}, which adds no newline`,
     }
   })
 
@@ -161,17 +162,19 @@ export const wrongEncoding: WriteRule = (write, run) => {
   return firstOf(settingsOf(write), ({ path, key, value }): WriteMistake | undefined => {
     if (path[0] !== 'data' || key.includes('.')) return undefined
     const stored = String(fieldAt(write.after, path))
-    const mistake = (text: string, argv?: readonly string[]): WriteMistake => ({
+    const mistake = (text: Prose, argv?: readonly string[]): WriteMistake => ({
       topic: 'syntax',
-      text: `the value of ${code(key)} ${text}`,
+      text: prose`the value of ${code(key)} ${text}`,
       path,
       argv,
     })
     if (given.includes(stored) && /^[!-~]{1,80}\n$/.test(value))
-      return mistake(`ends in a newline, which ${code('echo')} adds. Encode the value with ${code('echo -n')} instead`)
+      return mistake(
+        prose`ends in a newline, which ${code('echo')} adds. Encode the value with ${code('echo -n')} instead`,
+      )
     if (given.includes(stored) && /^[A-Za-z][a-z]{3,}\d*$/.test(stored) && /[^ -~\n]/.test(value))
       return mistake(
-        `was decoded as base64, but it looks like plain text. Encode it, or put it under ${code('stringData')}`,
+        prose`was decoded as base64, but it looks like plain text. Encode it, or put it under ${code('stringData')}`,
       )
     const inner = decoded(value)?.replace(/\n$/, '')
     if (!given.includes(value) || !inner || !isEncodedWord(value, inner)) return undefined

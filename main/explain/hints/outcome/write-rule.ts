@@ -1,3 +1,4 @@
+import type { Prose } from '../../../text/marked-text.ts'
 import { fieldAt, leavesOf, type FieldPath, type Leaf } from '../../objects/field-path.ts'
 import type { Advice } from '../base/advice.ts'
 import type { Write } from '../base/scene.ts'
@@ -7,7 +8,7 @@ import type { KubectlRun } from '../kubectl/run.ts'
 export interface WriteMistake {
   readonly topic: Advice['topic']
   /** It starts with a marked name or a small letter, unless it holds the sentences of `finding`. */
-  readonly text: string
+  readonly text: Prose
   readonly finding?: Advice['finding']
   readonly findingId?: Advice['findingId']
   readonly path?: FieldPath | undefined

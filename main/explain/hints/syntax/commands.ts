@@ -3,6 +3,7 @@ import { code, didYouMean, listOf, only, syntax, type Advice } from '../base/adv
 import { swallowedText, wrongFlag } from './flags.ts'
 import { withoutRepairs, type SyntaxRepairs } from './diagnosis.ts'
 import { subcommandOf, type CommandNode, type Reading } from '../../../api/machinery/flags/reading.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 
 const shown = (command: CommandNode): CommandNode[] => command.subcommands.filter(({ hidden }) => !hidden)
 
@@ -32,66 +33,69 @@ export function unknownCommand(reading: Reading): SyntaxRepairs | undefined {
   const early = reading.flags.find(({ flag, index }) => !flag && word?.index === index + 1)
   if (early && next && subcommandOf(command, next.text)) return wrongFlag(reading)
   if (early && command === root && !next)
-    return withoutRepairs(syntax(`${code(name)} needs a command. Put one before ${code(early.text)}`))
+    return withoutRepairs(syntax(prose`${code(name)} needs a command. Put one before ${code(early.text)}`))
   if (!word) {
     const hasOwnFlag = reading.flags.some(({ flag }) => flag && command.flags.includes(flag))
     if (command.takesArguments && hasOwnFlag) return undefined
     return {
       repairs: [],
-      otherwise: syntax(`${code(name)} needs a command after it. Choose ${listOf(names, 'or', 6)}`),
+      otherwise: syntax(prose`${code(name)} needs a command after it. Choose ${listOf(names, 'or', 6)}`),
     }
   }
-  const problem = `${code(name)} has no command ${code(word.text)}`
-  const replace = (text: string, ...words: string[]): Advice => syntax(text, argv.toSpliced(word.index, 1, ...words))
+  const problem = prose`${code(name)} has no command ${code(word.text)}`
+  const replace = (text: Prose, ...words: string[]): Advice => syntax(text, argv.toSpliced(word.index, 1, ...words))
   const near = nearestNames(
     word.text,
     shown(command).flatMap((each) => [each.name, ...(each.aliases ?? [])]),
   )
-  const typos = near.map((each) => replace(`${problem}. ${didYouMean(each)}`, each))
+  const typos = near.map((each) => replace(prose`${problem}. ${didYouMean(each)}`, each))
   const meant = shown(command)
     .filter((each) => each.suggestFor?.includes(word.text) || (word.text.length > 2 && each.name.startsWith(word.text)))
-    .map((each) => replace(`${problem}. ${didYouMean(each.name)}`, each.name))
+    .map((each) => replace(prose`${problem}. ${didYouMean(each.name)}`, each.name))
   const deeper = pathsToCommand(command, word.text).map((path) =>
-    replace(`${problem}. Use ${code([name, ...path].join(' '))}`, ...path),
+    replace(prose`${problem}. Use ${code([name, ...path].join(' '))}`, ...path),
   )
   const joined = names
     .filter((each) => word.text.length > each.length + 1 && word.text.startsWith(each))
     .map((each) => {
       const rest = word.text.slice(each.length).replace(/^-(?!-)/, '')
-      return replace(`${problem}. Write ${code(`${each} ${rest}`)} as two words`, each, rest)
+      return replace(prose`${problem}. Write ${code(`${each} ${rest}`)} as two words`, each, rest)
     })
   const split = next && subcommandOf(command, `${word.text}-${next.text}`)
   const hyphenated = split
     ? [
         syntax(
-          `${problem}. Write ${code(split.name)} as one word`,
+          prose`${problem}. Write ${code(split.name)} as one word`,
           argv.toSpliced(next.index, 1).with(word.index, split.name),
         ),
       ]
     : []
-  const repeated = word.text === root.name ? [replace(`You typed ${code(root.name)} twice. Remove the second one`)] : []
+  const repeated =
+    word.text === root.name ? [replace(prose`You typed ${code(root.name)} twice. Remove the second one`)] : []
   const later = args
     .slice(1)
     .filter(({ text }) => subcommandOf(command, text))
     .map(({ index, text }) =>
       syntax(
-        `The words are in the wrong order. Put the command ${code(text)} before ${code(word.text)}`,
+        prose`The words are in the wrong order. Put the command ${code(text)} before ${code(word.text)}`,
         argv.toSpliced(index, 1).toSpliced(word.index, 0, text),
       ),
     )
   const left = (command === root && !next ? [] : names).map((each) =>
     syntax(
-      `${code(name)} needs a command. Put ${code(each)} before ${code(word.text)}`,
+      prose`${code(name)} needs a command. Put ${code(each)} before ${code(word.text)}`,
       argv.toSpliced(word.index, 0, each),
     ),
   )
   const choices =
-    names.length <= 8 ? `Choose ${listOf(names, 'or', 8)}` : `Run ${code(`${name} --help`)} to list its commands`
+    names.length <= 8
+      ? prose`Choose ${listOf(names, 'or', 8)}`
+      : prose`Run ${code(`${name} --help`)} to list its commands`
   const remedy = near.length > 1 ? didYouMean(...near) : choices
   return {
     repairs: [repeated, hyphenated, later, typos, meant, deeper, joined],
     guesses: near.length + deeper.length > 0 ? [] : left,
     certain: only(repeated) ?? (later.length === 0 && word.text.length > 3 ? only([...typos, ...deeper]) : undefined),
-    otherwise: syntax(`${problem}. ${remedy}`),
+    otherwise: syntax(prose`${problem}. ${remedy}`),
   }
 }

@@ -10,6 +10,7 @@ import {
   type FlagUse,
   type Reading,
 } from '../../../api/machinery/flags/reading.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 
 const valueNouns: Partial<Record<DeclaredFlag['type'], string>> = {
   bool: '`true` or `false`',
@@ -25,8 +26,8 @@ export function helpOf({ help }: DeclaredFlag): string {
 }
 
 /** Explains a flag without a value, which has taken the next word as its value. */
-export const swallowedText = (typed: string, flag: DeclaredFlag, word: string): string =>
-  `${code(typed)} needs a value${helpOf(flag)}, so it took the next word, ${code(word)}. Write the value directly after ${code(typed)}`
+export const swallowedText = (typed: string, flag: DeclaredFlag, word: string): Prose =>
+  prose`${code(typed)} needs a value${helpOf(flag)}, so it took the next word, ${code(word)}. Write the value directly after ${code(typed)}`
 
 const nameIn = (word: string): string => word.replace(/^-+|=.*/gs, '')
 
@@ -48,7 +49,7 @@ function typographicDash({ argv, args }: Reading): SyntaxRepairs | undefined {
   const rest = word.text.replace(/^[-\u2010-\u2015\u2212]+/, '')
   const fixed = (/^(?:\w|it|ti)(?:=|$)/.test(rest) ? '-' : '--') + rest
   const certain = syntax(
-    `${code(word.text)} starts with a typographic dash. Type ${code(fixed)} with the hyphen key`,
+    prose`${code(word.text)} starts with a typographic dash. Type ${code(fixed)} with the hyphen key`,
     argv.with(word.index, fixed),
   )
   return { repairs: [[certain]], certain }
@@ -70,7 +71,7 @@ function singleDash({ argv, flags, declared }: Reading): SyntaxRepairs | undefin
   const use = flags.find(({ text }) => /^-\w[\w-]{2}/.test(text) && declared.some(({ name }) => name === nameIn(text)))
   if (!use) return undefined
   const certain = syntax(
-    `A flag's long name needs two dashes. Write ${code(`--${nameIn(use.text)}`)}`,
+    prose`A flag's long name needs two dashes. Write ${code(`--${nameIn(use.text)}`)}`,
     argv.with(use.index, `-${use.text}`),
   )
   return { repairs: [[certain]], certain }
@@ -80,9 +81,9 @@ function unknownFlag(reading: Reading, use: FlagUse): SyntaxRepairs {
   const { argv, declared, root, name: command } = reading
   const name = nameIn(use.text)
   const typed = use.text.replace(/=.*/s, '')
-  const problem = `${code(command)} has no flag ${code(typed)}`
+  const problem = prose`${code(command)} has no flag ${code(typed)}`
   const rename = (to: string): Advice =>
-    syntax(`${problem}. ${didYouMean(to)}`, argv.with(use.index, to + use.text.slice(typed.length)))
+    syntax(prose`${problem}. ${didYouMean(to)}`, argv.with(use.index, to + use.text.slice(typed.length)))
   const names = declared.map((flag) => flag.name)
   const letters = [...name].every((letter) => declared.some(({ short }) => short === letter))
   const dashes = [
@@ -97,7 +98,7 @@ function unknownFlag(reading: Reading, use: FlagUse): SyntaxRepairs {
     .filter((flag) => takesValue(flag) && name.length > flag.name.length && use.text.startsWith(`--${flag.name}`))
     .map(({ name: each }) =>
       syntax(
-        `${problem}. Put ${code('=')} between ${code(`--${each}`)} and its value`,
+        prose`${problem}. Put ${code('=')} between ${code(`--${each}`)} and its value`,
         argv.with(use.index, `--${each}=${use.text.slice(each.length + 2).replace(/^[-:]/, '')}`),
       ),
     )
@@ -111,7 +112,7 @@ function unknownFlag(reading: Reading, use: FlagUse): SyntaxRepairs {
   const positional = reading.command.use?.split(/[^A-Z]+/).includes(name.toUpperCase())
     ? [
         syntax(
-          `${problem}. Give the ${plain(name)} as an argument, without a flag`,
+          prose`${problem}. Give the ${plain(name)} as an argument, without a flag`,
           argv.toSpliced(use.index, 1, ...use.text.split(/=(.*)/s).slice(1, 2)),
         ),
       ]
@@ -120,12 +121,12 @@ function unknownFlag(reading: Reading, use: FlagUse): SyntaxRepairs {
   const owners = commandsWith(root, name, root.name)
   const remedy =
     owners.length > 0 && owners.length <= 3
-      ? `That flag belongs to ${listOf(owners)}`
-      : `Run ${code(`${command} --help`)} to list its flags`
+      ? prose`That flag belongs to ${listOf(owners)}`
+      : prose`Run ${code(`${command} --help`)} to list its flags`
   return {
     repairs: [dashes, name.length > 1 ? positional : [], typos, firstWords, partial, unspaced],
     certain: only(dashes) ?? (name.length > 3 ? only(typos) : undefined),
-    otherwise: syntax(`${problem}. ${remedy}`),
+    otherwise: syntax(prose`${problem}. ${remedy}`),
   }
 }
 
@@ -142,19 +143,19 @@ function isAccepted(flag: DeclaredFlag, value: string): boolean {
 function wrongValue({ argv }: Reading, { flag, text, value, index, length }: FlagUse): SyntaxRepairs | undefined {
   if (!flag) return undefined
   const typed = length === 2 ? text : text.replace(/=.*/s, '')
-  const advise = (sentence: string, ...repairs: Advice[]): SyntaxRepairs => ({
+  const advise = (sentence: Prose, ...repairs: Advice[]): SyntaxRepairs => ({
     repairs: [repairs],
     otherwise: syntax(sentence),
   })
   if (value === undefined)
     return takesValue(flag)
-      ? advise(`${code(typed)} needs a value${helpOf(flag)}. Write the value after the flag`)
+      ? advise(prose`${code(typed)} needs a value${helpOf(flag)}. Write the value after the flag`)
       : undefined
   if (length === 2 && /^-(?:-|[a-z]|$)/i.test(value) && (value !== '-' || flag.name !== 'filename'))
     return advise(swallowedText(typed, flag, value))
   const noun = valueNouns[flag.type]
   if (!noun || isAccepted(flag, value)) return undefined
-  const sentence = `${code(typed)} does not accept ${code(value)}. Use ${noun}`
+  const sentence = prose`${code(typed)} does not accept ${code(value)}. Use ${noun}`
   const last = index + length - 1
   const withUnit = flag.type === 'duration' && /^\d+$/.test(value)
   return withUnit ? advise(sentence, syntax(sentence, argv.with(last, `${argv[last]}s`))) : advise(sentence)
@@ -168,7 +169,7 @@ function detachedValue({ argv, flags, args }: Reading): SyntaxRepairs | undefine
     const isItsValue = flag.type === 'bool' ? /^(?:true|false)$/.test(next) : flag.help?.split(/\W+/).includes(next)
     if (!isItsValue) continue
     const certain = syntax(
-      `${code(text)} does not take a value after a space. Write ${code(`${text}=${next}`)}`,
+      prose`${code(text)} does not take a value after a space. Write ${code(`${text}=${next}`)}`,
       argv.toSpliced(index, 2, `${text}=${next}`),
     )
     return { repairs: [[certain]], certain }

@@ -1,6 +1,7 @@
 import { code, state, type Advice } from '../base/advice.ts'
 import type { ClusterState } from '../base/cluster-state.ts'
 import { useOf, type Reading } from '../../../api/machinery/flags/reading.ts'
+import { prose } from '../../../text/marked-text.ts'
 
 /** Proposes corrections for a namespace's name whose `-n` is missing or mistyped. */
 export function unflaggedNamespaces(reading: Reading, cluster: ClusterState): Advice[] {
@@ -16,12 +17,12 @@ export function unflaggedNamespaces(reading: Reading, cluster: ClusterState): Ad
       if (isDamaged)
         return [
           state(
-            `${code(text)} is a namespace. Put ${code('-n')} before it, instead of ${code(before)}`,
+            prose`${code(text)} is a namespace. Put ${code('-n')} before it, instead of ${code(before)}`,
             argv.with(index - 1, '-n'),
           ),
         ]
       return given
         ? []
-        : [state(`${code(text)} is a namespace. Put ${code('-n')} before it`, argv.toSpliced(index, 0, '-n'))]
+        : [state(prose`${code(text)} is a namespace. Put ${code('-n')} before it`, argv.toSpliced(index, 0, '-n'))]
     })
 }

@@ -3,6 +3,7 @@ import { crictlTree } from '../../../node-commands/crictl/crictl.ts'
 import { code, listOf, only, state, type Advice } from '../base/advice.ts'
 import type { Scene } from '../base/scene.ts'
 import { read, useOf } from '../../../api/machinery/flags/reading.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { syntaxAdvice } from '../syntax/unchecked.ts'
 
 function containersOf({ status }: Pod): { readonly name: string; readonly id: string }[] {
@@ -33,7 +34,7 @@ export function crictlAdvice(scene: Scene): Advice | undefined {
   const words = needsId && args[0] ? argv.with(args[0].index, id ?? word) : argv
   if (here.length > 0)
     return state(
-      `${code('crictl')} takes IDs, not names. Run ${code(command.name.endsWith('p') ? 'crictl pods' : 'crictl ps -a')} to list the IDs`,
+      prose`${code('crictl')} takes IDs, not names. Run ${code(command.name.endsWith('p') ? 'crictl pods' : 'crictl ps -a')} to list the IDs`,
       isUsable ? words : undefined,
     )
   const nodes = listOf(
@@ -43,7 +44,7 @@ export function crictlAdvice(scene: Scene): Advice | undefined {
   )
   return {
     ...state(
-      `${code('crictl')} sees only the containers on ${code(machine)}, but ${code(word)} runs on ${nodes}. Run the command there`,
+      prose`${code('crictl')} sees only the containers on ${code(machine)}, but ${code(word)} runs on ${nodes}. Run the command there`,
       isUsable ? words : undefined,
     ),
     machine: node,

@@ -1,3 +1,4 @@
+import { prose } from '../../../text/marked-text.ts'
 import { code, only, state, syntax, type Advice } from '../base/advice.ts'
 import type { Scene } from '../base/scene.ts'
 
@@ -9,7 +10,7 @@ export function dockerAdvice({ argv, cluster, client, machine }: Scene): Advice 
     const isForScript = argv.some((word) => /^(?:-a?qa?|--quiet)$/.test(word))
     if (isForScript || !cluster.snapshot.list('Pod').some(({ spec }) => spec?.nodeName === machine)) return undefined
     return syntax(
-      `${code(tool)} lists only the containers that it started itself. To list the containers of this node's pods, use ${code('crictl ps')}`,
+      prose`${code(tool)} lists only the containers that it started itself. To list the containers of this node's pods, use ${code('crictl ps')}`,
       isPlain ? ['crictl', 'ps', ...argv.filter((word) => word.startsWith('-'))] : undefined,
     )
   }
@@ -19,7 +20,7 @@ export function dockerAdvice({ argv, cluster, client, machine }: Scene): Advice 
   const { namespace = 'default' } = pod.metadata
   const logs = ['kubectl', 'logs', name, ...(namespace === 'default' ? [] : ['-n', namespace])]
   return state(
-    `${code(name)} is a pod, not a ${code(tool)} container. Use ${code('kubectl')} instead`,
+    prose`${code(name)} is a pod, not a ${code(tool)} container. Use ${code('kubectl')} instead`,
     verb === 'logs' ? logs : undefined,
   )
 }

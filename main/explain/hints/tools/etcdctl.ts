@@ -5,6 +5,7 @@ import { code, listOf, state, syntax, type Advice } from '../base/advice.ts'
 import { missingFile } from '../base/missing-file.ts'
 import { controlPlaneOf, isOnControlPlane, type Scene } from '../base/scene.ts'
 import { read, useOf, withFlag, type Reading } from '../../../api/machinery/flags/reading.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { syntaxAdvice } from '../syntax/unchecked.ts'
 
 /** gRPC's code for a call that got no answer in time. */
@@ -30,7 +31,7 @@ function unreachable(scene: Scene, reading: Reading): Advice | undefined {
   const endpoints = given('endpoints') ?? ''
   if (!isOnControlPlane(scene) && /^$|localhost|127\.0\.0\.1/.test(endpoints))
     return state(
-      `You are on ${code(machine)}, but etcd and its certificates are on ${code(controlPlaneOf(scene))}. Run the command there`,
+      prose`You are on ${code(machine)}, but etcd and its certificates are on ${code(controlPlaneOf(scene))}. Run the command there`,
     )
   const wanted = credentials(scene)
   if (!Object.values(wanted).every((path) => files.kindOf(path))) return undefined
@@ -39,13 +40,13 @@ function unreachable(scene: Scene, reading: Reading): Advice | undefined {
   const missing = Object.keys(wanted).filter((name) => !given(name))
   if (missing.length > 0)
     return state(
-      `etcd accepts only clients that use TLS with a certificate. Add ${listOf(missing.map((name) => `--${name}`))}, using the files in ${code(pki)}`,
+      prose`etcd accepts only clients that use TLS with a certificate. Add ${listOf(missing.map((name) => `--${name}`))}, using the files in ${code(pki)}`,
       withFiles(missing),
     )
   if (endpoints.startsWith('http://') || /:(?:2380|6443)\b/.test(endpoints)) {
     const address = endpoints.replace('http://', 'https://').replace(/:\d+/, ':2379')
     return state(
-      `etcd does not serve clients at ${code(endpoints)}. Use ${code(address)}`,
+      prose`etcd does not serve clients at ${code(endpoints)}. Use ${code(address)}`,
       withFlag(reading, 'endpoints', address),
     )
   }
@@ -54,19 +55,19 @@ function unreachable(scene: Scene, reading: Reading): Advice | undefined {
   const foreign = Object.keys(wanted).filter(isClusters)
   return foreign.length > 0
     ? state(
-        `etcd has its own certificate authority, separate from the cluster's. For ${listOf(foreign.map((name) => `--${name}`))}, use the files in ${code(pki)}`,
+        prose`etcd has its own certificate authority, separate from the cluster's. For ${listOf(foreign.map((name) => `--${name}`))}, use the files in ${code(pki)}`,
         withFiles(foreign),
       )
     : undefined
 }
 
 function mismatchedKey(scene: Scene, reading: Reading): Advice {
-  const problem = `${code('--cert')} and ${code('--key')} must name a certificate and its key, but these files do not match`
+  const problem = prose`${code('--cert')} and ${code('--key')} must name a certificate and its key, but these files do not match`
   const wanted = Object.entries(credentials(scene))
   if (!wanted.every(([, path]) => scene.files.kindOf(path))) return syntax(problem)
   const argv = wanted.reduce((words, [name, path]) => withFlag(read(etcdctlTree, words), name, path), reading.argv)
   return state(
-    `${problem}. Use a matching pair from ${code(pki)}, and give the CA's certificate with ${code('--cacert')}`,
+    prose`${problem}. Use a matching pair from ${code(pki)}, and give the CA's certificate with ${code('--cacert')}`,
     argv,
   )
 }
@@ -83,7 +84,7 @@ export function etcdctlAdvice(scene: Scene): Advice | undefined {
         (local.includes(index - 1) && /^(?:-w|--write-out)$/.test(scene.argv[index - 1] ?? '')),
     )
     return syntax(
-      `${code(`snapshot ${moved}`)} is not a command of ${code('etcdctl')}, because it works only on the file. Use ${code('etcdutl')} instead`,
+      prose`${code(`snapshot ${moved}`)} is not a command of ${code('etcdctl')}, because it works only on the file. Use ${code('etcdutl')} instead`,
       file ? ['etcdutl', 'snapshot', moved, ...kept] : undefined,
     )
   }
@@ -97,7 +98,7 @@ export function etcdctlAdvice(scene: Scene): Advice | undefined {
     reading.name.startsWith('etcdctl endpoint')
   const usage =
     mistake?.reason === 'arguments'
-      ? syntax(`${code(reading.name)} takes exactly one argument. Give it the path of the file to write`)
+      ? syntax(prose`${code(reading.name)} takes exactly one argument. Give it the path of the file to write`)
       : undefined
   return syntaxAdvice(reading) ?? usage ?? (isUnreachable ? unreachable(scene, reading) : undefined)
 }

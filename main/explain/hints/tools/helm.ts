@@ -28,6 +28,7 @@ import { syntaxAdvice } from '../syntax/unchecked.ts'
 import { parseCommandFlags } from '../../../cli/common/flags.ts'
 import { globalFlags as kubectlFlags } from '../../../cli/common/global-flags.ts'
 import { CliError } from '../../../cli/common/cli-error.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { unflaggedNamespaces } from '../syntax/namespace-flag.ts'
 import { atLine, documentsOf, manifestBytesMax, manifestsOf } from '../manifest/manifests.ts'
 import { unreadable } from '../manifest/mistakes.ts'
@@ -67,18 +68,18 @@ function releasesOf({ cluster }: Scene): { readonly name: string; readonly names
 
 function unknownRelease(scene: Scene, reading: Reading, name: string): Advice {
   const namespace = namespaceOf(scene, reading)
-  const problem = `There is no release ${code(name)} in namespace ${code(namespace)}`
-  const listed = state(`${problem}. Run ${code('helm list -A')} to see which ones exist`)
+  const problem = prose`There is no release ${code(name)} in namespace ${code(namespace)}`
+  const listed = state(prose`${problem}. Run ${code('helm list -A')} to see which ones exist`)
   if (scene.isDestructive) return listed
   const releases = releasesOf(scene)
   const home = only([...new Set(releases.filter((each) => each.name === name).map((each) => each.namespace))])
   if (home === namespace)
     return state(
-      `Release ${code(name)} does not have that revision. Run ${code(`helm history ${name}`)} to list its revisions`,
+      prose`Release ${code(name)} does not have that revision. Run ${code(`helm history ${name}`)} to list its revisions`,
     )
   if (home)
     return state(
-      `Release ${code(name)} is in namespace ${code(home)}. Add ${code(`-n ${home}`)}`,
+      prose`Release ${code(name)} is in namespace ${code(home)}. Add ${code(`-n ${home}`)}`,
       withFlag(reading, 'namespace', home),
     )
   const meant = only(
@@ -87,9 +88,9 @@ function unknownRelease(scene: Scene, reading: Reading, name: string): Advice {
       releases.filter((each) => each.namespace === namespace).map((each) => each.name),
     ),
   )
-  if (meant) return state(`${problem}. ${didYouMean(meant)}`, scene.argv.with(scene.argv.indexOf(name), meant))
+  if (meant) return state(prose`${problem}. ${didYouMean(meant)}`, scene.argv.with(scene.argv.indexOf(name), meant))
   return reading.command.name === 'upgrade' && !useOf(reading, 'install')
-    ? state(`${problem}. To install it, add ${code('--install')}`)
+    ? state(prose`${problem}. To install it, add ${code('--install')}`)
     : listed
 }
 
@@ -99,7 +100,7 @@ function emptyList(scene: Scene, reading: Reading): Advice | undefined {
   if (reading.flags.length > 0 || homes.length === 0 || homes.includes(namespace)) return undefined
   const words = homes.length > 1 ? ['-A'] : ['-n', ...homes]
   return state(
-    `There are no releases in namespace ${code(namespace)}, but there are some in ${listOf(homes, 'and', 3)}. Add ${code(words.join(' '))}`,
+    prose`There are no releases in namespace ${code(namespace)}, but there are some in ${listOf(homes, 'and', 3)}. Add ${code(words.join(' '))}`,
     withWords(reading, ...words),
   )
 }
@@ -110,13 +111,13 @@ function wrongArguments(reading: Reading): Advice {
       .join('\0')
       .replace(/\0=\0?/g, '=')
       .split('\0')
-    return syntax(`A space next to ${code('=')} splits the setting into separate words. Remove the spaces`, argv)
+    return syntax(prose`A space next to ${code('=')} splits the setting into separate words. Remove the spaces`, argv)
   }
   const lacksName = reading.command.name === 'install' && reading.args.length === 1
   return syntax(
     lacksName
-      ? `${code('helm install')} needs two arguments. Give a name for the release, and then the chart`
-      : `The arguments do not fit this command. Write it as ${code(usageOf(reading) ?? reading.name)}`,
+      ? prose`${code('helm install')} needs two arguments. Give a name for the release, and then the chart`
+      : prose`The arguments do not fit this command. Write it as ${code(usageOf(reading) ?? reading.name)}`,
   )
 }
 
@@ -139,7 +140,7 @@ function wrongRendering({ cluster }: Scene, manifest: string): Advice | undefine
   for (const document of manifest.length > manifestBytesMax ? [] : documentsOf(cluster, '', manifest)) {
     const template = document.lines.find((line) => line.startsWith('# Source: '))?.slice('# Source: '.length)
     const problem = template && unreadable(cluster, document)
-    if (problem) return syntax(`In the output of template ${code(template)}, ${problem.text}`)
+    if (problem) return syntax(prose`In the output of template ${code(template)}, ${problem.text}`)
   }
   return undefined
 }
@@ -153,7 +154,7 @@ function refusedField({ cluster, refusals }: Scene): Advice | undefined {
       return state(
         found.isImmutable
           ? found.text
-          : `In ${plain(resource.kind)} ${code(write.object?.metadata.name ?? '')}, ${found.text}`,
+          : prose`In ${plain(resource.kind)} ${code(write.object?.metadata.name ?? '')}, ${found.text}`,
       )
   }
   return undefined
@@ -177,14 +178,14 @@ export function helmAdvice(scene: Scene): Advice | undefined {
     case 'missing-file':
       return missingFile(scene, mistake.path)
     case 'wrong-form':
-      return syntax(`${code(mistake.value)} has no ${code('=')}. Set a value as ${code(mistake.form)}`)
+      return syntax(prose`${code(mistake.value)} has no ${code('=')}. Set a value as ${code(mistake.form)}`)
     case 'wrong-rendering':
       return wrongRendering(scene, mistake.manifest)
     case 'unknown-release':
       return unknownRelease(scene, reading, mistake.name)
     case 'release-exists':
       return state(
-        `Release ${code(mistake.name)} already exists. To change it, use ${code('helm upgrade')}`,
+        prose`Release ${code(mistake.name)} already exists. To change it, use ${code('helm upgrade')}`,
         replacements(argv, 'install', 'upgrade').at(-1),
       )
     case 'unknown-choice': {
@@ -192,7 +193,7 @@ export function helmAdvice(scene: Scene): Advice | undefined {
       const isRepository = mistake.subject === 'repository' && nearestNames(mistake.value, mistake.known).length === 0
       return isRepository
         ? state(
-            `Helm does not know a repository called ${code(mistake.value)}. Add it first with ${code(`helm repo add ${mistake.value} URL`)}`,
+            prose`Helm does not know a repository called ${code(mistake.value)}. Add it first with ${code(`helm repo add ${mistake.value} URL`)}`,
           )
         : (repairs[0] ?? otherwise)
     }
@@ -201,7 +202,7 @@ export function helmAdvice(scene: Scene): Advice | undefined {
       return near.argv
         ? near
         : syntax(
-            `A chart must be a folder or have the form ${code('REPOSITORY/NAME')}, and ${code(mistake.name)} is neither. Run ${code(`helm search repo ${mistake.name}`)} to find its full name`,
+            prose`A chart must be a folder or have the form ${code('REPOSITORY/NAME')}, and ${code(mistake.name)} is neither. Run ${code(`helm search repo ${mistake.name}`)} to find its full name`,
           )
     }
     default:
@@ -218,10 +219,13 @@ export function helmAdvice(scene: Scene): Advice | undefined {
   const isRefused = scene.refusals.some(({ info }) => info.verb === 'create')
   if (namespace && isRefused && !cluster.hasNamespace(namespace)) {
     const meant = only(nearestNames(namespace, cluster.snapshot.names('Namespace')))
-    const problem = `There is no namespace ${code(namespace)}`
+    const problem = prose`There is no namespace ${code(namespace)}`
     return meant
-      ? state(`${problem}. ${didYouMean(meant)}`, withFlag(reading, 'namespace', meant))
-      : state(`${problem}. To create it, add ${code('--create-namespace')}`, withWords(reading, '--create-namespace'))
+      ? state(prose`${problem}. ${didYouMean(meant)}`, withFlag(reading, 'namespace', meant))
+      : state(
+          prose`${problem}. To create it, add ${code('--create-namespace')}`,
+          withWords(reading, '--create-namespace'),
+        )
   }
   const refused = refusedField(scene)
   if (refused) return refused

@@ -3,6 +3,7 @@ import { commandTree } from '../../../node-commands/kubeadm/command-tree.ts'
 import { code, state, type Advice } from '../base/advice.ts'
 import { controlPlaneOf, isOnControlPlane, type Scene } from '../base/scene.ts'
 import { read, type CommandNode } from '../../../api/machinery/flags/reading.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { syntaxAdvice } from '../syntax/unchecked.ts'
 
 let tree: CommandNode | undefined
@@ -13,7 +14,7 @@ export function kubeadmAdvice(scene: Scene): Advice | undefined {
   const wrong = syntaxAdvice(reading)
   if (wrong || isOnControlPlane(scene) || files.kindOf('/etc/kubernetes/admin.conf')) return wrong
   if (reading.name === 'kubeadm upgrade apply')
-    return state(`${code(machine)} is a worker node. Upgrade it with ${code('kubeadm upgrade node')}`, [
+    return state(prose`${code(machine)} is a worker node. Upgrade it with ${code('kubeadm upgrade node')}`, [
       'kubeadm',
       'upgrade',
       'node',
@@ -22,7 +23,7 @@ export function kubeadmAdvice(scene: Scene): Advice | undefined {
   const home = controlPlaneOf(scene)
   return {
     ...state(
-      `${code(reading.name)} does not work on a worker node such as ${code(machine)}. Run it on ${code(home)}`,
+      prose`${code(reading.name)} does not work on a worker node such as ${code(machine)}. Run it on ${code(home)}`,
       argv,
     ),
     machine: home,

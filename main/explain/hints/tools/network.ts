@@ -1,5 +1,6 @@
 /** A node's network clients, pointed at names and ports that exist only for pods. */
 import type { Service } from '../../../api/generated/types.ts'
+import { prose } from '../../../text/marked-text.ts'
 import type { Finding } from '../../diagnosis/diagnosis.ts'
 import type { Stored } from '../../diagnosis/snapshot.ts'
 import { findingForWrite } from '../../diagnosis/written.ts'
@@ -17,7 +18,7 @@ const nameRule = 'A node cannot resolve the names of Services or pods. Use an IP
 
 function serviceName({ argv, cluster }: Scene, address: TypedAddress, services: readonly Service[]): Advice {
   const [client = ''] = argv
-  const fact = `Service names such as ${code(address.host)} resolve only in pods, because a node does not use the cluster's DNS`
+  const fact = prose`Service names such as ${code(address.host)} resolve only in pods, because a node does not use the cluster's DNS`
   const service = only(services) ?? services.find(({ metadata }) => metadata.namespace === 'default')
   const ip = service?.spec?.clusterIP
   if (!service || !ip || ip === 'None' || client === 'ping') return state(fact)
@@ -25,12 +26,12 @@ function serviceName({ argv, cluster }: Scene, address: TypedAddress, services: 
     const dns = cluster.snapshot.get('Service', 'kube-dns', 'kube-system')?.spec?.clusterIP
     const name = `${service.metadata.name}.${service.metadata.namespace}.svc.${cluster.domain}`
     return dns
-      ? state(`${fact}. Ask the cluster's DNS server directly`, [client, name, client === 'dig' ? `@${dns}` : dns])
+      ? state(prose`${fact}. Ask the cluster's DNS server directly`, [client, name, client === 'dig' ? `@${dns}` : dns])
       : state(fact)
   }
   const ports = portsOf(service)
   const port = address.port !== undefined && ports.includes(address.port) ? address.port : only(ports)
-  return state(`${fact}. Use the Service's cluster IP`, argv.with(address.index, address.with(ip, port)))
+  return state(prose`${fact}. Use the Service's cluster IP`, argv.with(address.index, address.with(ip, port)))
 }
 
 /** Diagnoses the run's last failed call. A line can have several runs, so the typed IP address must match. */
@@ -53,7 +54,7 @@ function clusterIp(scene: Scene, address: TypedAddress, service: Stored<'Service
   const { name } = service.metadata
   if (scene.argv[0] === 'ping')
     return state(
-      `${code(address.host)} is the cluster IP of Service ${code(name)}, which does not answer ${code('ping')}. Connect to one of the Service's ports instead`,
+      prose`${code(address.host)} is the cluster IP of Service ${code(name)}, which does not answer ${code('ping')}. Connect to one of the Service's ports instead`,
     )
   const port = wrongPort(scene.argv, address, service)
   return diagnosed(callFinding(scene), port?.argv) ?? port ?? diagnosed(serviceFinding(scene, service))
@@ -76,9 +77,9 @@ function endedForward(scene: Scene, { host, port }: TypedAddress): Advice | unde
   const object =
     resource &&
     cluster.snapshot.find({ group: resource.group, kind: resource.kind, namespace: forward.namespace, name })
-  const fact = `Your port forward to ${code(target)} has ended, so nothing listens on port ${code(port ?? '')}`
+  const fact = prose`Your port forward to ${code(target)} has ended, so nothing listens on port ${code(port ?? '')}`
   const found = diagnosed(findings.findingFor(object))
-  return found ? { ...found, text: `${fact}. ${found.text}` } : state(`${fact}. Start it again`)
+  return found ? { ...found, text: prose`${fact}. ${found.text}` } : state(prose`${fact}. Start it again`)
 }
 
 /** Offers the pod's only port in place of a wrong one. */
@@ -102,16 +103,16 @@ function nodeAddress({ argv, cluster }: Scene, address: TypedAddress): Advice | 
   )
   if (!match || !webClients.includes(argv[0] ?? '')) return undefined
   const { service, nodePort, port } = match
-  const fact = `Service ${code(service.metadata.name)} has port ${code(port)} only on its cluster IP, not on a node`
+  const fact = prose`Service ${code(service.metadata.name)} has port ${code(port)} only on its cluster IP, not on a node`
   const ip = service.spec?.clusterIP ?? 'None'
   if (nodePort)
     return state(
-      `${fact}. Use its node port, ${code(nodePort)}`,
+      prose`${fact}. Use its node port, ${code(nodePort)}`,
       argv.with(address.index, address.with(address.host, nodePort)),
     )
   return ip === 'None'
     ? state(fact)
-    : state(`${fact}. Use the cluster IP, ${code(ip)}`, argv.with(address.index, address.with(ip, port)))
+    : state(prose`${fact}. Use the cluster IP, ${code(ip)}`, argv.with(address.index, address.with(ip, port)))
 }
 
 export function networkAdvice(scene: Scene): Advice | undefined {
@@ -137,7 +138,7 @@ export function networkAdvice(scene: Scene): Advice | undefined {
     if (ip)
       return withoutState(
         state(
-          `${code(host)} is a pod's name, which is not a host name. Use the pod's IP address, ${code(ip)}`,
+          prose`${code(host)} is a pod's name, which is not a host name. Use the pod's IP address, ${code(ip)}`,
           argv.with(address.index, address.with(ip)),
         ),
         nameRule,
@@ -145,7 +146,7 @@ export function networkAdvice(scene: Scene): Advice | undefined {
     const homes = cluster.snapshot.list('Deployment').filter(({ metadata }) => metadata.name === host && !isResolved)
     if (homes.length > 0)
       return state(
-        `${code(host)} is a Deployment without a Service, so it has no host name. Create a Service for it with ${code('kubectl expose')}`,
+        prose`${code(host)} is a Deployment without a Service, so it has no host name. Create a Service for it with ${code('kubectl expose')}`,
       )
   }
   return diagnosed(callFinding(scene))

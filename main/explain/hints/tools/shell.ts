@@ -7,6 +7,7 @@ import { misplacedFile } from '../base/missing-file.ts'
 import type { Scene } from '../base/scene.ts'
 import { kubectlTree } from '../kubectl/run.ts'
 import { subcommandOf } from '../../../api/machinery/flags/reading.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { displacedKubectl } from '../kubectl/kubectl.ts'
 
 const clusterTools = ['kubectl', 'helm', 'kubeadm', 'crictl', 'etcdctl', 'systemctl']
@@ -15,7 +16,7 @@ const clusterTools = ['kubectl', 'helm', 'kubeadm', 'crictl', 'etcdctl', 'system
 export function placeholderAdvice(redirects: readonly Redirection[], line: string): Advice | undefined {
   const found = redirects.map(({ pos }) => /^<[\w-]+>/.exec(line.slice(pos))?.[0]).find(Boolean)
   return found
-    ? syntax(`${code(found)} is a placeholder. Replace it with a real name, without the angle brackets`)
+    ? syntax(prose`${code(found)} is a placeholder. Replace it with a real name, without the angle brackets`)
     : undefined
 }
 
@@ -24,21 +25,23 @@ export function unknownProgram(scene: Scene): Advice | Promise<Advice> | undefin
   const [name = '', next = ''] = argv
   if (name.includes('/')) return misplacedFile(scene, name)
   const programs = (env.get('PATH') ?? '').split(':').flatMap((folder) => files.list(folder))
-  const problem = `There is no command ${code(name)}`
+  const problem = prose`There is no command ${code(name)}`
   if (/^[$%>]$/.test(name) && next)
     return syntax(
-      `${code(name)} is the prompt from the page that you copied, not part of the command. Leave it out`,
+      prose`${code(name)} is the prompt from the page that you copied, not part of the command. Leave it out`,
       argv.slice(1),
     )
   if (next === '=')
-    return syntax(`The shell took ${code(name)} as a command. To set a variable, remove the spaces around ${code('=')}`)
+    return syntax(
+      prose`The shell took ${code(name)} as a command. To set a variable, remove the spaces around ${code('=')}`,
+    )
   if (clusterTools.includes(name))
     return state(
-      `${code(name)} is not installed on ${code(machine)}, or it is not in the ${code('PATH')}. Install it, or check the ${code('PATH')}`,
+      prose`${code(name)} is not installed on ${code(machine)}, or it is not in the ${code('PATH')}. Install it, or check the ${code('PATH')}`,
     )
   const later = argv.findIndex((word) => clusterTools.includes(word))
   if (later > 0) {
-    const advice = syntax(`The words are in the wrong order. Start the command with ${code(argv[later] ?? '')}`, [
+    const advice = syntax(prose`The words are in the wrong order. Start the command with ${code(argv[later] ?? '')}`, [
       argv[later] ?? '',
       ...argv.toSpliced(later, 1),
     ])
@@ -49,26 +52,26 @@ export function unknownProgram(scene: Scene): Advice | Promise<Advice> | undefin
   }
   const tool = clusterTools.find((each) => name.startsWith(each) && name.length > each.length + 1)
   if (tool)
-    return syntax(`${problem}. Put a space after ${code(tool)}`, [tool, name.slice(tool.length), ...argv.slice(1)])
+    return syntax(prose`${problem}. Put a space after ${code(tool)}`, [tool, name.slice(tool.length), ...argv.slice(1)])
   if (name + next === 'kubectl')
-    return syntax(`${problem}. Write ${code('kubectl')} as one word`, ['kubectl', ...argv.slice(2)])
+    return syntax(prose`${problem}. Write ${code('kubectl')} as one word`, ['kubectl', ...argv.slice(2)])
   const isKubectlNext = subcommandOf(kubectlTree, next) !== undefined
   const isShortened = isKubectlNext && /^k(?:c|b|k|ube|ctl)?$/i.test(name)
   const near = nearestNames(name, [...programs, ...builtinInterfaces.bash.keys()])
   if (isShortened || near.includes('kubectl'))
-    return syntax(`${problem}. ${didYouMean('kubectl')}`, argv.with(0, 'kubectl'))
+    return syntax(prose`${problem}. ${didYouMean('kubectl')}`, argv.with(0, 'kubectl'))
   if (/^[^/]/.test(next) && (subcommandOf(kubectlTree, name) ?? /^(?:-n|--namespace)$/.test(name)))
-    return syntax(`${problem}. Put ${code('kubectl')} before it`, ['kubectl', ...argv])
+    return syntax(prose`${problem}. Put ${code('kubectl')} before it`, ['kubectl', ...argv])
   if (files.kindOf(name) === 'file')
     return syntax(
       /\.ya?ml$/.test(name)
-        ? `${code(name)} is a manifest, not a command. To send it to the cluster, use ${code('kubectl apply -f')}`
-        : `The shell does not look for programs in the current folder. Write ${code(`./${name}`)}`,
+        ? prose`${code(name)} is a manifest, not a command. To send it to the cluster, use ${code('kubectl apply -f')}`
+        : prose`The shell does not look for programs in the current folder. Write ${code(`./${name}`)}`,
     )
   const meant = only(near) ?? only(near.filter((each) => clusterTools.includes(each)))
-  if (meant && name.length > 2) return syntax(`${problem}. ${didYouMean(meant)}`, argv.with(0, meant))
+  if (meant && name.length > 2) return syntax(prose`${problem}. ${didYouMean(meant)}`, argv.with(0, meant))
   return near.length > 1 && near.length <= 4 && name.length > 1
-    ? syntax(`${problem}. ${didYouMean(...near)}`)
+    ? syntax(prose`${problem}. ${didYouMean(...near)}`)
     : undefined
 }
 

@@ -1,4 +1,5 @@
 import { nearestNames } from '../../../api/machinery/nearest-name.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { code, didYouMean, listOf, only, state, type Advice } from '../base/advice.ts'
 import type { Scene } from '../base/scene.ts'
 
@@ -14,9 +15,10 @@ export function sshAdvice({ argv, exitCode, cluster, isDestructive }: Scene): Ad
   if (pod) {
     const { namespace = 'default' } = pod.metadata
     const exec = ['kubectl', 'exec', '-it', host, ...(namespace === 'default' ? [] : ['-n', namespace]), '--', 'sh']
-    return state(`${code(host)} is a pod, which has no SSH server. Use ${code('kubectl exec')} instead`, exec)
+    return state(prose`${code(host)} is a pod, which has no SSH server. Use ${code('kubectl exec')} instead`, exec)
   }
   const meant = isDestructive ? undefined : only(nearestNames(host, names))
-  if (meant) return state(`There is no machine ${code(host)}. ${didYouMean(meant)}`, argv.with(index, user + meant))
-  return state(`There is no machine ${code(host)}. This lab has ${listOf(names)}`)
+  if (meant)
+    return state(prose`There is no machine ${code(host)}. ${didYouMean(meant)}`, argv.with(index, user + meant))
+  return state(prose`There is no machine ${code(host)}. This lab has ${listOf(names)}`)
 }

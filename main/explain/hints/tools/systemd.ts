@@ -1,6 +1,7 @@
 import { nearestNames } from '../../../api/machinery/nearest-name.ts'
 import { isMirrorPod } from '../../../api/machinery/pod.ts'
 import { verbs } from '../../../node/systemd/systemctl.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { code, didYouMean, listOf, only, state, syntax, withoutState, type Advice } from '../base/advice.ts'
 import { replacements } from '../base/choices.ts'
 import type { Scene } from '../base/scene.ts'
@@ -21,15 +22,18 @@ function unknownUnit(scene: Scene, typed: string): Advice | undefined {
     const manifest = `/etc/kubernetes/manifests/${pod.spec?.containers[0]?.name}.yaml`
     const logs = ['kubectl', 'logs', '-n', 'kube-system', pod.metadata.name]
     const what = isStatic
-      ? `a static pod, which the kubelet runs from ${code(manifest)}`
-      : `a pod in ${code('kube-system')}`
-    return state(`${code(name)} is not a systemd unit here. It is ${what}`, argv[0] === 'journalctl' ? logs : undefined)
+      ? prose`a static pod, which the kubelet runs from ${code(manifest)}`
+      : prose`a pod in ${code('kube-system')}`
+    return state(
+      prose`${code(name)} is not a systemd unit here. It is ${what}`,
+      argv[0] === 'journalctl' ? logs : undefined,
+    )
   }
-  const problem = `${code(machine)} has no systemd unit ${code(name)}`
+  const problem = prose`${code(machine)} has no systemd unit ${code(name)}`
   const meant = scene.isDestructive ? undefined : only(nearestNames(name, units))
-  if (meant) return state(`${problem}. ${didYouMean(meant)}`, replacements(argv, name, meant)[0])
+  if (meant) return state(prose`${problem}. ${didYouMean(meant)}`, replacements(argv, name, meant)[0])
   if (argv[0] === 'journalctl' || scene.isDestructive) return undefined
-  return state(units.length > 0 ? `${problem}. Choose ${listOf(units, 'or')}` : problem)
+  return state(units.length > 0 ? prose`${problem}. Choose ${listOf(units, 'or')}` : problem)
 }
 
 /** Explains a start of a unit that was already running here, while it is stopped on another node. */
@@ -37,13 +41,13 @@ function wrongMachine({ argv, client, cluster, machine, stoppedOn }: Scene, verb
   const unit = only(client?.runningUnits ?? [])
   const others = unit ? stoppedOn(unit).filter((name) => cluster.snapshot.get('Node', name)) : []
   if (!unit || others.length === 0) return undefined
-  const fact = `${code(unit)} was already running on ${code(machine)}`
-  const text = `${fact}, but it is stopped on ${listOf(others)}. To start it there, run the command on that node`
+  const fact = prose`${code(unit)} was already running on ${code(machine)}`
+  const text = prose`${fact}, but it is stopped on ${listOf(others)}. To start it there, run the command on that node`
   // A restart has an effect here too, and may have been meant.
   if (verb === 'restart') return { topic: 'effect', text }
   const meant = only(others)
   const advice = meant ? { ...state(text, argv), machine: meant } : state(text)
-  return withoutState(advice, `${fact}. ${code('systemctl')} acts only on the machine where you run it`)
+  return withoutState(advice, prose`${fact}. ${code('systemctl')} acts only on the machine where you run it`)
 }
 
 export function systemctlAdvice(scene: Scene): Advice | undefined {
@@ -54,24 +58,27 @@ export function systemctlAdvice(scene: Scene): Advice | undefined {
   if (verbs.includes(verb)) {
     if (unit !== undefined) return verb.startsWith('is-') ? undefined : unknownUnit(scene, unit)
     return /^(?:start|stop|restart|enable|disable|reload|cat)$/.test(verb)
-      ? syntax(`${code(`systemctl ${verb}`)} needs the name of a unit. Add one, such as ${code('kubelet')}`)
+      ? syntax(prose`${code(`systemctl ${verb}`)} needs the name of a unit. Add one, such as ${code('kubelet')}`)
       : undefined
   }
   const at = argv.indexOf(verb)
-  const problem = `${code('systemctl')} has no command ${code(verb)}`
+  const problem = prose`${code('systemctl')} has no command ${code(verb)}`
   if (unit !== undefined && verbs.includes(`${verb}-${unit}`))
-    return syntax(`${problem}. Write ${code(`${verb}-${unit}`)} as one word`, argv.toSpliced(at, 2, `${verb}-${unit}`))
+    return syntax(
+      prose`${problem}. Write ${code(`${verb}-${unit}`)} as one word`,
+      argv.toSpliced(at, 2, `${verb}-${unit}`),
+    )
   if (unit !== undefined && verbs.includes(unit))
     return syntax(
-      `The words are in the wrong order. Put the command ${code(unit)} before the unit's name`,
+      prose`The words are in the wrong order. Put the command ${code(unit)} before the unit's name`,
       argv.with(argv.indexOf(unit), verb).with(at, unit),
     )
   const meant = only(nearestNames(verb, verbs))
-  if (meant) return syntax(`${problem}. ${didYouMean(meant)}`, argv.with(at, meant))
+  if (meant) return syntax(prose`${problem}. ${didYouMean(meant)}`, argv.with(at, meant))
   if (verb === 'logs' && unit)
-    return syntax(`${problem}. To read a unit's log, use ${code('journalctl')}`, ['journalctl', '-u', unit])
+    return syntax(prose`${problem}. To read a unit's log, use ${code('journalctl')}`, ['journalctl', '-u', unit])
   return syntax(
-    `${problem}. Give a command such as ${listOf(['status', 'start', 'restart'], 'or')}, and then the unit's name`,
+    prose`${problem}. Give a command such as ${listOf(['status', 'start', 'restart'], 'or')}, and then the unit's name`,
   )
 }
 
@@ -80,7 +87,7 @@ export function journalctlAdvice(scene: Scene): Advice | undefined {
   const bare = argv.findIndex((word, at) => scene.unitsOn(machine).includes(word) && !argv[at - 1]?.startsWith('-'))
   if (exitCode !== 0 && bare > 0)
     return syntax(
-      `${code(argv[bare] ?? '')} is a systemd unit. Put ${code('-u')} before it`,
+      prose`${code(argv[bare] ?? '')} is a systemd unit. Put ${code('-u')} before it`,
       argv.toSpliced(bare, 0, '-u'),
     )
   const unit = argv

@@ -5,6 +5,7 @@ import type {
   InstanceReport,
   PastHealth,
 } from '../../../../preload/contract/component-health.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { VersionStore, type Retention } from '../../objects/version-store.ts'
 
 /** Nothing is claimed about the time between surveys that are further apart. */
@@ -24,7 +25,7 @@ export interface Surveyed {
 }
 
 const keyOf = ({ component, name }: InstanceKey): string => `${component}/${name}`
-const diagnosisOf = ({ fault }: FailingInstance): string => `${fault.summary}\n${fault.cause}`
+const diagnosisOf = ({ fault }: FailingInstance): Prose => prose`${fault.summary}\n${fault.cause}`
 
 /** The surveys that were made for a window. Stored as JSON, so that an unchanged value adds no version. */
 export class HealthHistory {

@@ -13,6 +13,7 @@ import type { ProgramRun } from '../../../node/runtime/processes/user-commands.t
 import type { LoggedWrite } from './object-writes.ts'
 import type { CallPaths } from './call-paths.ts'
 import type { RefusedSession } from '../../../node/runtime/refusals/refused-session.ts'
+import type { Prose } from '../../../text/marked-text.ts'
 
 export const textMax = 300
 export const discoveryPath = /^\/(version|openapi\/.*|api(\/v\w+)?|apis(\/[^/]+){0,2})$/
@@ -60,7 +61,7 @@ export class Command {
   /** It wrote more than its description says. */
   didMore = false
   /** For a fault or an edit of a file: what the user did, as marked text that can follow "you". */
-  pastAction: string | undefined
+  pastAction: Prose | undefined
   lineId: string | undefined
   /** A cluster tool's words and line, shortened. */
   start: Pick<ProgramRun, 'argv' | 'line'> | undefined

@@ -11,6 +11,7 @@ import type { Span } from '../../../kernel/trace.ts'
 import type { StoredRecord } from './record-store.ts'
 import type { WriteEffect, WriteFacts } from './write-facts.ts'
 import { withFields } from '../../../kernel/with-fields.ts'
+import type { Prose } from '../../../text/marked-text.ts'
 
 /** The ReplicaSet controller's largest burst. */
 const objectsMax = 500
@@ -21,7 +22,7 @@ type Change = Pick<WriteGroup, 'action' | 'replicas'>
 interface Group extends Change {
   readonly group: string
   readonly kind: string
-  readonly reason: string | undefined
+  readonly reason: Prose | undefined
   readonly objects: ObjectKey[]
   /** In the order of `objects`, and only for pods. */
   readonly uids: (string | undefined)[]

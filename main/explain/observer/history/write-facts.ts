@@ -19,6 +19,7 @@ import { marksForDeletion } from '../../../api/machinery/deletion.ts'
 import { shortText } from '../../../kernel/short-text.ts'
 import type { FieldPath } from '../../objects/field-path.ts'
 import type { WriteValues } from '../../../../preload/contract/topics/decision-values.ts'
+import type { Prose } from '../../../text/marked-text.ts'
 import { endpointChanges, type EndpointChanges } from './endpoint-changes.ts'
 import type { Standing } from './standing.ts'
 
@@ -74,7 +75,7 @@ export interface WriteFacts {
   readonly revision: number
   readonly effect: WriteEffect
   /** Why a controller wrote it, as a clause. */
-  reason?: string | undefined
+  reason?: Prose | undefined
   /** Set if stories have a whole sentence for that reason. */
   reasonValues?: WriteValues | undefined
   /** For the user's update: the fields that the request itself changed, and those that it removed. */

@@ -4,7 +4,7 @@ import { nameOfKey, objectKey } from '../../../api/machinery/component-record.ts
 import type { Kernel } from '../../../kernel/kernel.ts'
 import type { RunningProcess, ShutdownBegun } from '../../../kernel/machine.ts'
 import type { FileEdit, FileEdited } from '../../../node/runtime/files/edit-log.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../text/marked-text.ts'
 import { Absences } from './absences.ts'
 import { outageText } from '../../objects/outage.ts'
 import { isNewer, nodeKey } from '../history/causes.ts'
@@ -19,14 +19,14 @@ export type FaultTarget = 'process' | 'machine' | 'network'
 /** A fault that the user injects, or its end. */
 export interface InjectedFault {
   /** What the user did, to follow "you": "powered `worker-1` off". Like the other texts, it is marked. */
-  readonly pastAction: string
+  readonly pastAction: Prose
   /** What it does at once. */
-  readonly sentence: string
+  readonly sentence: Prose
   /** What goes on without the thing that it strikes, and what does not. */
-  readonly effect: string
+  readonly effect: Prose
   readonly target: FaultTarget
   /** A heading, for a story in which nothing follows from it. */
-  readonly result: string
+  readonly result: Prose
   /** What it leaves the machine or the process as: `killed`. */
   readonly state: string
   /** `process@machine`. */
@@ -113,11 +113,11 @@ export class MachineRecords {
     const { name } = machine
     const step = `${isReboot ? 'Reboot' : 'Shut down'} ${name}`
     const story = this.#history.commands.addFault(step, this.#kernel.now())
-    story.pastAction = isReboot ? `rebooted ${code(name)}` : `shut ${code(name)} down`
+    story.pastAction = isReboot ? prose`rebooted ${code(name)}` : prose`shut ${code(name)} down`
     const words: Words = {
       step,
-      sentence: `You ${isReboot ? 'reboot' : 'shut down'} ${code(name)}, which stops all its containers.`,
-      result: isReboot ? `${code(name)} began to reboot` : '',
+      sentence: prose`You ${isReboot ? 'reboot' : 'shut down'} ${code(name)}, which stops all its containers.`,
+      result: isReboot ? prose`${code(name)} began to reboot` : '',
       state: isReboot ? 'rebooting' : 'powered off',
       target: 'machine',
       failed: true,
@@ -143,7 +143,7 @@ export class MachineRecords {
     const story = causes.of(this.#kernel.trace.current, isStarted || hasFailedToStart || !agent ? object : undefined)
     if (!story) return
     if (agent && hasFailedToStart) {
-      const sentence = `On ${code(machine.name)}, ${agent} exits right after it starts.`
+      const sentence = prose`On ${code(machine.name)}, ${agent} exits right after it starts.`
       this.#addToNode(story, id, machine.name, { step: `${name} exited`, sentence, failed: true }, false)
     } else if (agent) this.#addAgent(story, id, agent, isStarted)
     else this.#strike(machine.name, story)
@@ -161,8 +161,8 @@ export class MachineRecords {
     const [name, machine] = [processOf(id), machineOf(id)]
     const step = `${name} ${isStarted ? 'started' : 'stopped'}`
     const sentence = isStarted
-      ? `On ${code(machine)}, systemd starts ${agent}.`
-      : `On ${code(machine)}, ${agent} stops${name === 'kubelet' ? ', so the node sends no more heartbeats' : ''}. This does not stop any container.`
+      ? prose`On ${code(machine)}, systemd starts ${agent}.`
+      : prose`On ${code(machine)}, ${agent} stops${name === 'kubelet' ? ', so the node sends no more heartbeats' : ''}. This does not stop any container.`
     this.#addToNode(
       story,
       id,
@@ -170,7 +170,7 @@ export class MachineRecords {
       {
         step,
         sentence,
-        result: isStarted ? `${capitalized(agent)} on ${code(machine)} is running` : '',
+        result: isStarted ? prose`${capitalized(agent)} on ${code(machine)} is running` : '',
         failed: !isStarted,
       },
       isStarted,
@@ -192,7 +192,7 @@ export class MachineRecords {
       const [verb, does, done] = editWords(last.edit)
       const file = path.slice(path.lastIndexOf('/') + 1)
       last.story = this.#history.commands.addFault(`${verb} ${file}`, time)
-      last.story.pastAction = `${done} ${code(file)}`
+      last.story.pastAction = prose`${done} ${code(file)}`
       const program = objects[0] ? nameOfKey(objects[0]).slice(0, -machine.length - 1) : ''
       // The others fail while it is still shutting down.
       if (controlPlane.has(program)) this.#history.causes.strike(machine, last.story)
@@ -200,7 +200,7 @@ export class MachineRecords {
       const words = {
         step: `Manifest ${done}`,
         effect,
-        sentence: `You ${does} ${code(path)} on ${code(machine)}.`,
+        sentence: prose`You ${does} ${code(path)} on ${code(machine)}.`,
         failed: false,
       }
       this.#add(last.story, `kubelet@${machine}`, words, { time, order: this.#kernel.trace.newest + 0.25 })
@@ -225,5 +225,5 @@ export class MachineRecords {
   }
 }
 
-type Words = Readonly<{ step: string; sentence: string; failed: boolean }> &
+type Words = Readonly<{ step: string; sentence: Prose; failed: boolean }> &
   Partial<Pick<InjectedFault, 'result' | 'effect' | 'state' | 'target'>>

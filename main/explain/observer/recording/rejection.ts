@@ -1,5 +1,5 @@
 import type { PolicyRule } from '../../../api/generated/types.ts'
-import { unmarked } from '../../../text/marked-text.ts'
+import { prose, unmarked } from '../../../text/marked-text.ts'
 import { bindingText } from '../../../api/kinds/rbac/nearest-rule.ts'
 import { objectKey } from '../../../api/machinery/component-record.ts'
 import { nodeNameOf } from '../../../control-plane/apiserver/authn/user.ts'
@@ -75,7 +75,7 @@ export function nearestRuleText({ refusal, authorizationResult }: RequestRecord)
   const { sentence, grant } = refusal.nearest
   const binding = bindingText(grant)
   return shortText(
-    unmarked(sentence.startsWith(binding) ? sentence : `${sentence} It is bound by ${binding}.`),
+    unmarked(sentence.startsWith(binding) ? sentence : prose`${sentence} It is bound by ${binding}.`),
     textMax,
   )
 }

@@ -7,7 +7,7 @@ import { cloudWords } from '../../../../preload/contract/work-wording.ts'
 import { kindOfKey } from '../../../api/machinery/component-record.ts'
 import { groupBy } from '../../objects/group-by.ts'
 import { shortKind } from '../../objects/short-kind.ts'
-import { code, literal } from '../../../text/marked-text.ts'
+import { code, joined, literal, prose, type Prose } from '../../../text/marked-text.ts'
 import { decisionSentence } from './decision-sentences.ts'
 import type { ActOf, StoryEvent } from './event.ts'
 import { markedFailure } from './network.ts'
@@ -42,13 +42,13 @@ function decisionTitle({ type, object }: ComponentDecision, actor: string): Pick
 type DecisionEvent = StoryEvent<ActOf<'decided'>>
 
 /** Names the actor inside a sentence, with its machine where it matters which instance decided. */
-function deciderOf({ act: { decision }, actor, record }: DecisionEvent): string {
+function deciderOf({ act: { decision }, actor, record }: DecisionEvent): Prose {
   const isOneOfMany =
     decision.type === 'elected' ? actor !== 'etcd' : actor === 'kubelet' && kindOfKey(decision.object) === 'Node'
-  return isOneOfMany ? `${whom(actor)} on ${code(machineOf(record.process))}` : whom(actor)
+  return isOneOfMany ? prose`${whom(actor)} on ${code(machineOf(record.process))}` : whom(actor)
 }
 
-function sentenceOf(event: DecisionEvent): string {
+function sentenceOf(event: DecisionEvent): Prose {
   const { values, saw, action } = event.act.decision
   return values ? decisionSentence(values, deciderOf(event)) : reasoned(deciderOf(event), saw, action)
 }
@@ -87,8 +87,10 @@ export function decidedWords({ shown, events }: Group<ActOf<'decided'>>): Words 
   const actor = first.act.decision.action === action ? sentenceStart(deciderOf(shown)) : `Later, ${whom(shown.actor)}`
   return {
     ...decisionTitle(decision, shown.actor),
-    sentence: [...new Set(sentences)].join(' '),
-    forms: [ownSentences.join(' '), sentenceOf(last), `${actor} ${action}.`].map((form) => [form, ...others].join(' ')),
+    sentence: joined([...new Set(sentences)], ' '),
+    forms: [joined(ownSentences, ' '), sentenceOf(last), prose`${actor} ${action}.`].map((form) =>
+      joined([form, ...others], ' '),
+    ),
   }
 }
 
@@ -106,17 +108,17 @@ export function unattendedWords(group: Group<ActOf<'unattended'>>): Words {
   const isGone = predecessors.some((event) => event.act.type === 'deleted')
   const isStopping = act.program === 'kubelet' && predecessors.some((event) => event.act.type === 'terminating')
   const sentence = isStopping
-    ? `${subject} to confirm that the containers have stopped, so ${objects} ${oneOr(group, 'stays', 'stay')} Terminating.`
-    : `${subject}, so ${isGone ? 'no garbage collector deletes the objects that belong to' : effect} ${objects}.`
+    ? prose`${subject} to confirm that the containers have stopped, so ${objects} ${oneOr(group, 'stays', 'stay')} Terminating.`
+    : prose`${subject}, so ${isGone ? 'no garbage collector deletes the objects that belong to' : effect} ${objects}.`
   return { noun: kind, title: 'waiting', sentence }
 }
 
 /** Completes "Pod `web` had been waiting". */
-function waitText(wait: Wait, actor: string): string {
+function waitText(wait: Wait, actor: string): Prose {
   if (wait.type === 'absence') return `, because no ${actor} was running.`
   // The clause is in the present tense, and no longer holds.
-  if (wait.type === 'decision') return `. At that time, ${whom(actor)} reported that ${wait.decision.saw}.`
-  if (wait.connection) return ` to connect. ${markedFailure(wait.connection)}`
+  if (wait.type === 'decision') return prose`. At that time, ${whom(actor)} reported that ${wait.decision.saw}.`
+  if (wait.connection) return prose` to connect. ${markedFailure(wait.connection)}`
   return ` for a name lookup, which depends on ${objectsText([wait.target])}.`
 }
 
@@ -126,8 +128,8 @@ function awaitedText({ wait, supply }: Handover, actor: string): string {
 }
 
 /** Says since when an object had waited. A fault's title does not fit into a sentence. */
-function sinceText(from: Handover['from']): string {
-  return from?.invocation ? ` ever since you ran ${code(from.title)}` : ''
+function sinceText(from: Handover['from']): Prose {
+  return from?.invocation ? prose` ever since you ran ${code(from.title)}` : ''
 }
 
 function nextText({ wait, supply }: Handover, actor: string, object: ObjectKey): string {
@@ -142,14 +144,14 @@ export function resumedWords(group: Group<ActOf<'resumed'>>): Words {
   const { act, about, actor } = group.shown
   const { wait, supply, from } = act.handover
   const kind = kindOfKey(about[0]!)
-  const waited = `${capitalized(named(group, kind))} had been waiting`
+  const waited = prose`${capitalized(named(group, kind))} had been waiting`
   const since = wait.type === 'absence' ? sinceText(from) : ''
   const isOnlyStep = supply === about[0] || (!supply && wait.type !== 'absence')
   return {
     noun: kind,
     title: 'unblocked',
-    sentence: `${waited}${since}${waitText(wait, actor)} ${nextText(act.handover, actor, about[0]!)}`,
-    forms: isOnlyStep ? [] : [`${waited}${awaitedText(act.handover, actor)}${sinceText(from)}.`],
+    sentence: prose`${waited}${since}${waitText(wait, actor)} ${nextText(act.handover, actor, about[0]!)}`,
+    forms: isOnlyStep ? [] : [prose`${waited}${awaitedText(act.handover, actor)}${sinceText(from)}.`],
   }
 }
 
@@ -166,8 +168,8 @@ export function cloudCallWords({ events, shown, count }: Group<ActOf<'cloud'>>):
   const [noun, title, does] = cloudTitles[operation]!
   const outcome = {
     pending: 'It waits for the answer.',
-    done: `${messageText(result ?? '')}.`,
-    failed: `The call fails and will be retried. ${messageSentence(result ?? '')}`,
+    done: prose`${messageText(result ?? '')}.`,
+    failed: prose`The call fails and will be retried. ${messageSentence(result ?? '')}`,
   }[state]
   const [, todo] = cloudWords(operation)
   const acts = `${shown.actor} ${state === 'done' ? does : `tries to ${todo}`}`
@@ -176,8 +178,8 @@ export function cloudCallWords({ events, shown, count }: Group<ActOf<'cloud'>>):
   const short = `The ${acts} ${count > 1 ? `${count} ${plural(object)}` : `the ${object}`}`
   const sentence =
     count > 1
-      ? `${short}, for ${listedNames(events.map(({ subject }) => subject).sort())}.`
-      : `${literal(reason)}, so the ${acts} the ${object}. ${outcome}`
+      ? prose`${short}, for ${listedNames(events.map(({ subject }) => subject).sort())}.`
+      : prose`${literal(reason)}, so the ${acts} the ${object}. ${outcome}`
   return {
     ...(state === 'done' ? { noun, title } : { title: `${operation} ${attempt}` }),
     sentence,

@@ -14,6 +14,7 @@ import type {
 import type { CallRecord } from '../../../../preload/contract/topics/node.ts'
 import type { PodLane, PodShutdown } from '../../../../preload/contract/topics/pod-lanes.ts'
 import type { ObjectKey, RecordFacts } from '../../../../preload/contract/topics/records.ts'
+import type { Prose } from '../../../text/marked-text.ts'
 import type { StoredRecord } from '../../observer/history/record-store.ts'
 import type { Rejection } from '../../observer/history/request-facts.ts'
 import type { FaultTarget } from '../../observer/recording/machine-records.ts'
@@ -70,7 +71,7 @@ export type Act =
   | {
       readonly type: 'noted'
       readonly title: string
-      readonly text: string
+      readonly text: Prose
       readonly result: string
       readonly effect: string
       readonly target: FaultTarget | undefined
@@ -108,9 +109,9 @@ export interface Observation<A extends Act = Act> {
   /** The API objects that it acted on, the main one first. */
   readonly about: readonly ObjectKey[]
   /** The clause that the actor gave as its reason, where it decided. */
-  readonly saw?: string | undefined
+  readonly saw?: Prose | undefined
   /** For a binding: the rules that narrowed or swayed the scheduler's choice. */
-  readonly rules?: string | undefined
+  readonly rules?: Prose | undefined
   readonly write?: WriteFacts | undefined
   readonly picture: Picture
 }

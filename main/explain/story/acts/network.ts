@@ -20,7 +20,7 @@ import type {
   ServiceConnection,
 } from '../../../../preload/contract/topics/node-network.ts'
 import { counted, rateText } from '../../../text/number.ts'
-import { code, withCode } from '../../../text/marked-text.ts'
+import { code, prose, withCode, type Prose } from '../../../text/marked-text.ts'
 import type { ActOf } from './event.ts'
 import { listed, listedNames, objectsText, oneOr, reasoned, who, whom, type Group, type Words } from './phrases.ts'
 
@@ -30,9 +30,9 @@ export function endpointsWords({ events, shown }: Group<ActOf<'endpoints'>>): Wo
   const pods = [...new Set(events.flatMap(({ act }) => act.pods))]
   const changes = events.map(({ write }) => write!.endpoints!)
   const services = [...new Set(changes.flatMap(({ service }) => service ?? []))]
-  const slice = `EndpointSlice ${code(shown.subject)}`
+  const slice = prose`EndpointSlice ${code(shown.subject)}`
   const service = services.length > 0 ? objectsText(services) : slice
-  const endpoints = services.length > 0 ? `the endpoints of ${service}` : slice
+  const endpoints = services.length > 0 ? prose`the endpoints of ${service}` : slice
   const isOneSlice = services.length > 0 && events.every(({ subject }) => subject === shown.subject)
   const count = { count: pods.length }
   const [are, them] = [oneOr(count, 'is', 'are'), oneOr(count, 'it', 'them')]
@@ -40,13 +40,13 @@ export function endpointsWords({ events, shown }: Group<ActOf<'endpoints'>>): Wo
 
   /** A step names the pods and the slice, and a chapter counts the pods. */
   function wordsOf(
-    sentenceOf: (names: string) => string,
+    sentenceOf: (names: string) => Prose,
     action: (names: string) => string,
   ): Pick<Words, 'sentence' | 'forms'> {
     const short = objectsText(pods, 1)
     return {
-      sentence: `${sentenceOf(objectsText(pods))}${isOneSlice ? ` The endpoints are listed in ${slice}.` : ''}`,
-      forms: [sentenceOf(short), `${who(shown.actor)} ${action(short)} ${service}.`],
+      sentence: prose`${sentenceOf(objectsText(pods))}${isOneSlice ? prose` The endpoints are listed in ${slice}.` : ''}`,
+      forms: [sentenceOf(short), prose`${who(shown.actor)} ${action(short)} ${service}.`],
     }
   }
 
@@ -55,10 +55,10 @@ export function endpointsWords({ events, shown }: Group<ActOf<'endpoints'>>): Wo
     return {
       title: 'Endpoints ready',
       ...wordsOf(
-        (names) => `${names} ${cause} as ready, so ${actor} adds ${them} to ${endpoints}.`,
+        (names) => prose`${names} ${cause} as ready, so ${actor} adds ${them} to ${endpoints}.`,
         (names) => `adds ${names} to`,
       ),
-      clause: { is: [`joins ${service}`, `join ${service}`] },
+      clause: { is: [prose`joins ${service}`, prose`join ${service}`] },
     }
   }
   const [removal = '', ...others] = new Set(changes.map((each) => each.removal))
@@ -70,19 +70,19 @@ export function endpointsWords({ events, shown }: Group<ActOf<'endpoints'>>): Wo
     ? ` That leaves ${ready === 0 ? 'no ready endpoint' : counted(ready, 'ready endpoint')}.`
     : ''
   const cause = services.length === 1 ? events.at(-1)!.saw : undefined
-  const sentenceOf = (names: string): string =>
+  const sentenceOf = (names: string): Prose =>
     state
-      ? `${names} ${are} ${state}, so ${actor} removes ${them} from ${endpoints}.${rest}`
-      : reasoned(actor, cause, `removes ${names} from ${endpoints}`)
+      ? prose`${names} ${are} ${state}, so ${actor} removes ${them} from ${endpoints}.${rest}`
+      : reasoned(actor, cause, prose`removes ${names} from ${endpoints}`)
   return {
     title: 'Endpoints withdrawn',
     ...wordsOf(sentenceOf, (names) => `removes ${names} from`),
-    clause: { is: [`leaves ${service}`, `leave ${service}`] },
+    clause: { is: [prose`leaves ${service}`, prose`leave ${service}`] },
   }
 }
 
 /** Says where a Service's first port leads now, after a space. '' if it leads nowhere. */
-function routeText({ rules: [rule] }: RuleChange): string {
+function routeText({ rules: [rule] }: RuleChange): Prose {
   const dropped = 'A node without such a pod drops the connection.'
   if (rule?.localOnly) return ` A connection from inside the cluster goes to a pod on the same node. ${dropped}`
   const ports = [...new Set(rule?.endpoints.map(({ text }) => text.slice(text.lastIndexOf(':') + 1)))]
@@ -91,17 +91,17 @@ function routeText({ rules: [rule] }: RuleChange): string {
     return ` A connection from outside to port ${rule.nodePort} keeps its source address, and goes to a pod on the same node. ${dropped}`
   const nodePort = rule.nodePort ? `, or to port ${rule.nodePort} of any node,` : ''
   const endpoint = rule.choice === 'affinity' ? 'the endpoint that the client used last' : 'one of the endpoints'
-  return ` A connection to ${code(`${rule.clusterIp}:${rule.port}`)}${nodePort} goes to port ${listed(ports)} on ${endpoint}.`
+  return prose` A connection to ${code(`${rule.clusterIp}:${rule.port}`)}${nodePort} goes to port ${listed(ports)} on ${endpoint}.`
 }
 
-function serviceRulesSentence(change: RuleChange, service: string, nodes: string): string {
+function serviceRulesSentence(change: RuleChange, service: Prose, nodes: string): Prose {
   switch (change.type) {
     case 'added': {
       const endpoints = change.endpoints === 0 ? 'no usable endpoints' : counted(change.endpoints, 'usable endpoint')
-      return `${service} is new, so kube-proxy adds rules for it on ${nodes}. The Service has ${endpoints}.${routeText(change)}`
+      return prose`${service} is new, so kube-proxy adds rules for it on ${nodes}. The Service has ${endpoints}.${routeText(change)}`
     }
     case 'updated':
-      return `${service} has changed, so kube-proxy rewrites the rules for it.${routeText(change)}`
+      return prose`${service} has changed, so kube-proxy rewrites the rules for it.${routeText(change)}`
     case 'removed':
       return `${service} is gone or has no cluster IP, so kube-proxy removes the rules for it from ${nodes}.`
   }
@@ -113,7 +113,7 @@ export function rulesWords({ events, shown, count }: Group<ActOf<'rules'>>): Wor
   const atLeast = change.isSampled ? 'at least ' : ''
   const nodes = count === 1 ? 'one node' : `${atLeast}${count} nodes`
   const names = [...new Set(events.map(({ act }) => act.change.service.split('/')[1]!))]
-  const services = `${names.length > 1 ? 'Services' : 'Service'} ${listedNames(names)}`
+  const services = prose`${names.length > 1 ? 'Services' : 'Service'} ${listedNames(names)}`
   const podsOf = (side: 'added' | 'removed'): string =>
     objectsText(
       events.flatMap(({ act }) =>
@@ -131,21 +131,21 @@ export function rulesWords({ events, shown, count }: Group<ActOf<'rules'>>): Wor
     const route = change.type === 'added' && names.length === 1 ? routeText(change) : ''
     return {
       title: 'Added to Service rules',
-      sentence: `kube-proxy adds ${podsOf('added')} to the rules of ${services} on ${nodes}, so that connections can go there.${counts}`,
-      forms: [route ? `${updates}.${route}` : `${updates}, so that connections can reach the new endpoints.`],
+      sentence: prose`kube-proxy adds ${podsOf('added')} to the rules of ${services} on ${nodes}, so that connections can go there.${counts}`,
+      forms: [route ? prose`${updates}.${route}` : `${updates}, so that connections can reach the new endpoints.`],
     }
   }
   if (hasPods && change.type !== 'removed')
     return {
       title: 'Removed from Service rules',
-      sentence: `kube-proxy removes ${podsOf('removed')} from the rules of ${services} on ${nodes}, so that no new connection goes there.${counts}`,
+      sentence: prose`kube-proxy removes ${podsOf('removed')} from the rules of ${services} on ${nodes}, so that no new connection goes there.${counts}`,
       forms: [`${updates}, so that no new connection goes to a removed endpoint.`],
     }
   const sentence =
     names.length > 1
-      ? `kube-proxy syncs the rules of ${services} on ${nodes}.`
+      ? prose`kube-proxy syncs the rules of ${services} on ${nodes}.`
       : serviceRulesSentence(change, services, nodes)
-  const short = `kube-proxy ${change.type === 'removed' ? 'removes' : 'writes'} the rules of ${services}.`
+  const short = prose`kube-proxy ${change.type === 'removed' ? 'removes' : 'writes'} the rules of ${services}.`
   return { title: 'Service rules synced', sentence, forms: change.type === 'removed' ? [short] : [sentence, short] }
 }
 
@@ -162,13 +162,13 @@ export function routesWords({ events, shown }: Group<ActOf<'routes'>>): Words {
 const namesOf = (party: NetworkClient | undefined): string[] =>
   party ? [party.pod ? shownName(party.pod) : party.machine] : []
 
-const markedParty = (party: NetworkClient): string => withCode(partyName(party), namesOf(party))
+const markedParty = (party: NetworkClient): Prose => withCode(partyName(party), namesOf(party))
 
-const markedDestination = (connection: ServiceConnection): string =>
+const markedDestination = (connection: ServiceConnection): Prose =>
   connection.destination?.owner ? markedParty(connection.destination.owner) : code(destinationName(connection))
 
 /** Says why a connection failed, as marked text. */
-export function markedFailure(connection: ServiceConnection): string {
+export function markedFailure(connection: ServiceConnection): Prose {
   const { client, destination } = connection
   const names = [...namesOf(client), ...namesOf(destination?.owner), destination?.text]
   return withCode(failureText(connection) ?? '', names)
@@ -183,7 +183,7 @@ const namesInAttempt = ({ answers, nameserver, rewritten, service, obstacle }: D
 ]
 
 /** Says how a DNS query ended, as marked text. */
-export const markedAttempt = (attempt: DnsAttempt): string => withCode(attemptText(attempt), namesInAttempt(attempt))
+export const markedAttempt = (attempt: DnsAttempt): Prose => withCode(attemptText(attempt), namesInAttempt(attempt))
 
 export function resolvedWords({ shown }: Group<ActOf<'resolved'>>): Words {
   const { lookup } = shown.act
@@ -197,7 +197,7 @@ export function resolvedWords({ shown }: Group<ActOf<'resolved'>>): Words {
   ]
   const [headline, reason] = [withCode(plain.headline, names), withCode(plain.reason, names)]
   const title = { answered: 'Name resolved', failed: 'Lookup failed', 'left the lab': 'Lookup forwarded' }[result]
-  return { title, sentence: `${headline} ${reason}`, forms: [`${headline} ${reason}`, headline] }
+  return { title, sentence: prose`${headline} ${reason}`, forms: [prose`${headline} ${reason}`, headline] }
 }
 
 export const allowedWords = ({ shown: { act } }: Group<ActOf<'allowed'>>): Words => ({
@@ -205,8 +205,8 @@ export const allowedWords = ({ shown: { act } }: Group<ActOf<'allowed'>>): Words
   sentence: withCode(policyText(act.verdict), [shownName(act.verdict.pod)]),
 })
 
-const dialedName = ({ rule, dialed }: ServiceConnection): string =>
-  rule ? `Service ${code(shownName(rule.name))}` : code(dialed)
+const dialedName = ({ rule, dialed }: ServiceConnection): Prose =>
+  rule ? prose`Service ${code(shownName(rule.name))}` : code(dialed)
 
 export function connectionWords({
   events,
@@ -218,43 +218,43 @@ export function connectionWords({
   const caller = capitalized(markedParty(client))
   const targets = listed(events.map(({ act }) => markedDestination(act.connection)).sort())
   const noun = 'Connection'
-  const failure = `${caller} could not connect to ${dialedName(connection)}.`
+  const failure = prose`${caller} could not connect to ${dialedName(connection)}.`
   if (type === 'blocked')
     return {
       noun,
       title: 'failed',
-      sentence: `${failure} ${markedFailure(connection)}`,
-      forms: [`${failure} ${markedFailure(connection)}`, failure],
+      sentence: prose`${failure} ${markedFailure(connection)}`,
+      forms: [prose`${failure} ${markedFailure(connection)}`, failure],
     }
   if (type === 'picked')
     return {
       noun: 'Endpoint',
       title: 'chosen',
-      sentence: `${caller} connected to ${code(dialed)}. On ${code(machineOf(shown.record.process))}, kube-proxy’s rule for ${dialedName(connection)} picked ${pickText(rule!)}, and rewrote the destination to ${targets}.`,
-      forms: [`kube-proxy’s rule for ${dialedName(connection)} picked ${pickText(rule!)}.`],
+      sentence: prose`${caller} connected to ${code(dialed)}. On ${code(machineOf(shown.record.process))}, kube-proxy’s rule for ${dialedName(connection)} picked ${pickText(rule!)}, and rewrote the destination to ${targets}.`,
+      forms: [prose`kube-proxy’s rule for ${dialedName(connection)} picked ${pickText(rule!)}.`],
     }
   if (type === 'arrived') {
     const route = rule
       ? 'It did not pass through kube-proxy, which only writes the rules.'
       : 'It went there directly, without a Service rule.'
-    const sentence = `The connection from ${markedParty(client)} reached ${targets}${count > 1 ? '' : ` at ${code(destination?.text)}`}. ${route}`
+    const sentence = prose`The connection from ${markedParty(client)} reached ${targets}${count > 1 ? '' : prose` at ${code(destination?.text)}`}. ${route}`
     return {
       noun,
       title: 'arrived',
       sentence,
-      forms: [`The connection from ${markedParty(client)} reached ${targets}.`],
+      forms: [prose`The connection from ${markedParty(client)} reached ${targets}.`],
     }
   }
-  const [through, target] = [rule ? ` through ${dialedName(connection)}` : '', markedDestination(connection)]
+  const [through, target] = [rule ? prose` through ${dialedName(connection)}` : '', markedDestination(connection)]
   return isFirst
     ? {
         title: 'First connection',
-        sentence: `${capitalized(target)} got its first connection, from ${markedParty(client)}${through}.`,
+        sentence: prose`${capitalized(target)} got its first connection, from ${markedParty(client)}${through}.`,
       }
     : {
         noun,
         title: 'arrived',
-        sentence: `${caller} connected to ${target}${through}.${count > 1 ? ' Other connections followed.' : ''}`,
+        sentence: prose`${caller} connected to ${target}${through}.${count > 1 ? ' Other connections followed.' : ''}`,
       }
 }
 

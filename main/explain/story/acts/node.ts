@@ -2,24 +2,25 @@
 import { machineOf } from '../../../../preload/contract/process-id.ts'
 import { causeClause, secondsText } from '../../../../preload/contract/shutdown-text.ts'
 import type { CallRecord } from '../../../../preload/contract/topics/node.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, joined, prose, type Prose } from '../../../text/marked-text.ts'
 import type { ActOf } from './event.ts'
 import { listed, listedNames, messageText, named, objectsText, oneOr, type Group, type Words } from './phrases.ts'
 
 const nodesOf = ({ events }: Group): string[] =>
   [...new Set(events.map(({ record }) => machineOf(record.process)))].sort()
 
-function kubelets(group: Group): string {
+function kubelets(group: Group): Prose {
   const nodes = nodesOf(group)
-  return nodes.length > 1 ? `On ${listedNames(nodes)}, the kubelet` : `The kubelet on ${code(nodes[0])}`
+  return nodes.length > 1 ? prose`On ${listedNames(nodes)}, the kubelet` : prose`The kubelet on ${code(nodes[0])}`
 }
 
 /** Says how the kubelet learns of new pods. */
-function discoveryText(group: Group<ActOf<'admitted' | 'held' | 'synced'>>): string {
+function discoveryText(group: Group<ActOf<'admitted' | 'held' | 'synced'>>): Prose {
   const pods = named(group, 'Pod')
-  if (group.shown.act.lane.static) return `reads the ${oneOr(group, 'manifest', 'manifests')} of ${pods} from the disk`
-  if (nodesOf(group).length > 1) return `learns which of the ${pods} are bound to its node`
-  return `learns that ${pods} ${oneOr(group, 'is', 'are')} bound to its node`
+  if (group.shown.act.lane.static)
+    return prose`reads the ${oneOr(group, 'manifest', 'manifests')} of ${pods} from the disk`
+  if (nodesOf(group).length > 1) return prose`learns which of the ${pods} are bound to its node`
+  return prose`learns that ${pods} ${oneOr(group, 'is', 'are')} bound to its node`
 }
 
 export function laneWords(group: Group<ActOf<'admitted' | 'held' | 'synced'>>): Words {
@@ -29,27 +30,27 @@ export function laneWords(group: Group<ActOf<'admitted' | 'held' | 'synced'>>): 
     return {
       noun: 'Pod',
       title: 'waiting',
-      sentence: `${kubelet} is held, so it does not sync ${pods}.`,
+      sentence: prose`${kubelet} is held, so it does not sync ${pods}.`,
     }
   if (type === 'synced')
     return {
       noun: 'Pod',
       title: 'synced',
-      sentence: `The spec of ${pods} has changed. ${kubelet} compares the new spec with the running containers.`,
+      sentence: prose`The spec of ${pods} has changed. ${kubelet} compares the new spec with the running containers.`,
       clause: { does: (object) => `the kubelet notices the change to ${object}` },
     }
   const found = discoveryText(group)
   const mounts = group.events.every(({ act }) =>
     act.lane.stages.some(({ name, state }) => name === 'volumes' && state === 'done'),
   )
-  const volumes = mounts ? `, mounts ${oneOr(group, 'its', 'their')} volumes` : ''
+  const volumes = mounts ? prose`, mounts ${oneOr(group, 'its', 'their')} volumes` : ''
   return {
     noun: 'Pod',
     title: 'admitted',
-    sentence: `${kubelet} ${found}. It admits ${them}${volumes} and asks the container runtime to run ${them}.`,
-    forms: [`${kubelet} ${found}, and asks the runtime to run ${them}.`],
+    sentence: prose`${kubelet} ${found}. It admits ${them}${volumes} and asks the container runtime to run ${them}.`,
+    forms: [prose`${kubelet} ${found}, and asks the runtime to run ${them}.`],
     clause: lane.static
-      ? { does: (object) => `the kubelet reads the ${oneOr(group, 'manifest', 'manifests')} of ${object}` }
+      ? { does: (object) => prose`the kubelet reads the ${oneOr(group, 'manifest', 'manifests')} of ${object}` }
       : { does: (object) => `the kubelet admits ${object}`, isDetail: true },
   }
 }
@@ -62,7 +63,7 @@ const hookClauses = {
   skipped: ' No time is left for the `preStop` hook.',
 }
 
-function graceText({ shutdown: { grace, containers } }: ActOf<'shut down'>, withValues = false): string {
+function graceText({ shutdown: { grace, containers } }: ActOf<'shut down'>, withValues = false): Prose {
   const outcomes = containers.flatMap(({ preStop }) => preStop?.outcome ?? [])
   const hook = outcomes.find((outcome) => outcome === 'failed' || outcome === 'overran') ?? outcomes[0]
   const cut = grace?.isShortened ? 'shortened to a total of ' : ''
@@ -70,7 +71,7 @@ function graceText({ shutdown: { grace, containers } }: ActOf<'shut down'>, with
     grace && containers.length > 0 ? ` The grace period is ${cut}${secondsText(grace.until - grace.from)}.` : ''
   const [only, ...others] = containers.flatMap(({ preStop }) => preStop ?? [])
   if (withValues && period && hook === 'done' && only?.until !== undefined && others.length === 0)
-    return `${period} The ${code('preStop')} hook (${code(only.text)}) runs first and uses ${secondsText(only.until - only.from)} of that time. Then the stop signal is sent.`
+    return prose`${period} The ${code('preStop')} hook (${code(only.text)}) runs first and uses ${secondsText(only.until - only.from)} of that time. Then the stop signal is sent.`
   return `${period}${hook ? hookClauses[hook] : ''}`
 }
 
@@ -79,17 +80,17 @@ export function shutdownWords(group: Group<ActOf<'shut down'>>): Words {
   const { lane, shutdown } = act
   const isWhole = lane.action === 'stop'
   const pods = named(group, 'Pod')
-  const what = isWhole ? pods : `container ${listedNames(shutdown.containers.map(({ name }) => name))} of ${pods}`
+  const what = isWhole ? pods : prose`container ${listedNames(shutdown.containers.map(({ name }) => name))} of ${pods}`
   const figures = group.count === 1 ? lane.termination?.figures : undefined
   const why = figures ? messageText(figures) : causeClause(shutdown, lane.termination?.reason, group.count > 1)
   const title = { noun: isWhole ? 'Pod' : 'Container', title: 'shutdown' }
   if (!shutdown.grace && shutdown.cleanedAt === undefined)
-    return { ...title, sentence: `${kubelets(group)} has to stop ${what}, because ${why}.` }
+    return { ...title, sentence: prose`${kubelets(group)} has to stop ${what}, because ${why}.` }
   const grace = [true, false]
     .map((withValues) => new Set(group.events.map((event) => graceText(event.act, withValues))))
     .find(({ size }) => size === 1)
   const verb = group.events.every((event) => event.act.shutdown.containers.length === 0) ? 'cleans up' : 'shuts down'
-  const reason = `${kubelets(group)} ${verb} ${what}, because ${why}.`
+  const reason = prose`${kubelets(group)} ${verb} ${what}, because ${why}.`
   const hasHook = shutdown.containers.some(({ preStop }) => preStop)
   const [graceSentences = ''] = grace ?? []
   // The chapter has already told of the deletion.
@@ -97,7 +98,7 @@ export function shutdownWords(group: Group<ActOf<'shut down'>>): Words {
   return {
     ...title,
     sentence: reason + graceSentences,
-    forms: [...(hasHook && grace ? [withHook] : []), reason, `The kubelet stops ${what}.`],
+    forms: [...(hasHook && grace ? [withHook] : []), reason, prose`The kubelet stops ${what}.`],
     clause: shutdown.cause === 'deleted' && !hasHook ? { does: (object) => `the kubelet stops ${object}` } : undefined,
   }
 }
@@ -105,36 +106,36 @@ export function shutdownWords(group: Group<ActOf<'shut down'>>): Words {
 const podName = ({ pod }: CallRecord): string => pod?.split('/')[1] ?? ''
 
 /** Names a call's container within a pod that has just been named, or is called "it". */
-const containerIn = (pod: string, { container }: CallRecord): string =>
-  pod === 'it' ? `its container ${code(container)}` : `container ${code(container)} of ${pod}`
+const containerIn = (pod: string, { container }: CallRecord): Prose =>
+  pod === 'it' ? prose`its container ${code(container)}` : prose`container ${code(container)} of ${pod}`
 
-function stopWords(group: Group<ActOf<'called'>>, containers: string): Words {
+function stopWords(group: Group<ActOf<'called'>>, containers: Prose): Words {
   const { stop, durationMs, pending, container } = group.shown.act.call
-  const sends = `The runtime sends ${stop!.signal} to ${containers}`
+  const sends = prose`The runtime sends ${stop!.signal} to ${containers}`
   if (pending)
     return {
       noun: 'Container',
       title: 'signalled',
-      sentence: `${sends}, and waits for ${oneOr(group, 'it', 'them')} to exit.`,
+      sentence: prose`${sends}, and waits for ${oneOr(group, 'it', 'them')} to exit.`,
     }
   if (!stop!.killed || stop!.signal === 'SIGKILL')
     return {
       noun: 'Container',
       title: 'stopped',
-      sentence: `${sends}, and ${oneOr(group, `it exits with code ${stop!.exitCode}`, 'they exit')}.`,
+      sentence: prose`${sends}, and ${oneOr(group, `it exits with code ${stop!.exitCode}`, 'they exit')}.`,
     }
   const rest = oneOr(
     group,
     `It is still running after ${secondsText(durationMs)}, so the runtime`,
     'They are still running when their time is up, so the runtime',
   )
-  const subject = oneOr(group, `Container ${code(container)} is`, `${group.count} containers are`)
+  const subject = oneOr(group, prose`Container ${code(container)} is`, `${group.count} containers are`)
   return {
     noun: 'Container',
     title: 'killed',
-    sentence: `${sends}. ${rest} sends SIGKILL.`,
+    sentence: prose`${sends}. ${rest} sends SIGKILL.`,
     forms: [
-      `${subject} still running ${secondsText(durationMs)} after ${stop!.signal}, so the runtime sends SIGKILL.`,
+      prose`${subject} still running ${secondsText(durationMs)} after ${stop!.signal}, so the runtime sends SIGKILL.`,
       'The runtime sends SIGKILL.',
     ],
   }
@@ -144,31 +145,32 @@ export function callWords(group: Group<ActOf<'called'>>): Words {
   const { events, count } = group
   const { call, isRestart, isOnly, ip } = group.shown.act
   const { method, error, pending, client } = call
-  const containerOf = (each: CallRecord): string => `container ${code(each.container)} of Pod ${code(podName(each))}`
+  const containerOf = (each: CallRecord): Prose =>
+    prose`container ${code(each.container)} of Pod ${code(podName(each))}`
   const containers = count > 1 ? `${count} containers` : containerOf(call)
-  const all = (text: (each: CallRecord) => string): string => listed(events.map(({ act }) => text(act.call)).sort())
+  const all = (text: (each: CallRecord) => Prose): Prose => listed(events.map(({ act }) => text(act.call)).sort())
   if (error !== undefined) {
     const targets = all((each) =>
       code(method === 'PullImage' ? each.about : (each.container ?? (podName(each) || each.about))),
     )
     return {
       title: `${method} failed`,
-      sentence: `${client === 'kubelet' ? 'The kubelet' : code(client)} calls the runtime’s ${code(method)} for ${targets}, and the call fails.`,
+      sentence: prose`${client === 'kubelet' ? 'The kubelet' : code(client)} calls the runtime’s ${code(method)} for ${targets}, and the call fails.`,
     }
   }
   switch (method) {
     case 'StopContainer':
       return stopWords(group, containers)
     case 'PullImage': {
-      const sentence = `The runtime ${pending ? 'begins to pull' : 'pulls'} ${all(({ about }) => code(about))} from the registry.`
+      const sentence = prose`The runtime ${pending ? 'begins to pull' : 'pulls'} ${all(({ about }) => code(about))} from the registry.`
       const clause = pending
-        ? { does: () => `the runtime begins to pull ${all(({ about }) => code(about))}` }
+        ? { does: () => prose`the runtime begins to pull ${all(({ about }) => code(about))}` }
         : undefined
       return { noun: 'Image', title: pending ? 'requested' : 'pulled', sentence, clause }
     }
     case 'RunPodSandbox': {
-      const one = `Pod ${code(podName(call))}, with ${ip ? `the IP address ${code(ip)}` : 'the node’s own network'}`
-      const sentence = `The runtime creates a sandbox for ${oneOr(group, one, `each of ${count} Pods. A sandbox holds its pod’s network`)}.`
+      const one = prose`Pod ${code(podName(call))}, with ${ip ? prose`the IP address ${code(ip)}` : 'the node’s own network'}`
+      const sentence = prose`The runtime creates a sandbox for ${oneOr(group, one, `each of ${count} Pods. A sandbox holds its pod’s network`)}.`
       return { noun: 'Sandbox', title: 'created', sentence }
     }
     case 'StartContainer': {
@@ -176,7 +178,7 @@ export function callWords(group: Group<ActOf<'called'>>): Words {
       // Within one pod, the order is the point: init containers run first.
       const which =
         count > 1 && pods.size === 1
-          ? `container ${[...new Set(events.map(({ act }) => code(act.call.container)))].join(', then ')} of Pod ${code(podName(call))}`
+          ? prose`container ${joined([...new Set(events.map(({ act }) => code(act.call.container)))], ', then ')} of Pod ${code(podName(call))}`
           : containers
       const isPart = count === 1 && !isOnly
       const again = isRestart ? ' again' : ''
@@ -184,34 +186,34 @@ export function callWords(group: Group<ActOf<'called'>>): Words {
         noun: 'Container',
         title: isRestart ? 'restarted' : 'started',
         isHeading: !isRestart,
-        sentence: `The runtime creates and starts ${which}${again}, as the kubelet asked.`,
-        forms: [isRestart ? `The kubelet restarts ${which}.` : `The runtime starts ${which}.`],
+        sentence: prose`The runtime creates and starts ${which}${again}, as the kubelet asked.`,
+        forms: [isRestart ? prose`The kubelet restarts ${which}.` : prose`The runtime starts ${which}.`],
         clause: isRestart
           ? undefined
-          : { does: (pod) => `the runtime starts ${isPart ? containerIn(pod, call) : pod}` },
+          : { does: (pod) => prose`the runtime starts ${isPart ? containerIn(pod, call) : pod}` },
       }
     }
     case 'Exec':
       return {
         noun: 'Process',
         title: 'started',
-        sentence: `The runtime starts one more process in ${containerOf(call)}.`,
+        sentence: prose`The runtime starts one more process in ${containerOf(call)}.`,
         forms: [],
       }
     case 'UpdateContainerResources':
       return {
         noun: 'Container',
         title: 'resized',
-        sentence: `The runtime changes the limits of ${containers} in place, without a restart.`,
+        sentence: prose`The runtime changes the limits of ${containers} in place, without a restart.`,
       }
     default: {
       const targets = all((each) => {
         if (each.container) return containerOf(each)
-        return each.pod ? `the sandbox of Pod ${code(podName(each))}` : `image ${code(each.about)}`
+        return each.pod ? prose`the sandbox of Pod ${code(podName(each))}` : prose`image ${code(each.about)}`
       })
       return {
         title: `${method} called`,
-        sentence: `The runtime ${method.startsWith('Stop') ? 'stops' : 'removes'} ${targets}. The kubelet did not ask for that.`,
+        sentence: prose`The runtime ${method.startsWith('Stop') ? 'stops' : 'removes'} ${targets}. The kubelet did not ask for that.`,
       }
     }
   }
@@ -220,10 +222,10 @@ export function callWords(group: Group<ActOf<'called'>>): Words {
 export function editedWords({ events, shown }: Group<ActOf<'edited'>>): Words {
   const { verb, container } = shown.act.edit
   const paths = listedNames(events.map(({ subject }) => subject))
-  const sentence = `The command ${verb} ${paths} in container ${code(container)} of ${objectsText(shown.about)}.`
+  const sentence = prose`The command ${verb} ${paths} in container ${code(container)} of ${objectsText(shown.about)}.`
   return {
     title: verb === 'writes' ? 'File written' : 'File removed',
     sentence,
-    forms: [`The command ${verb} ${paths}.`],
+    forms: [prose`The command ${verb} ${paths}.`],
   }
 }

@@ -1,6 +1,6 @@
 /** The words for what a pod's status reports. Each gives the meaning first, and then Kubernetes' term. */
 import { sizeText } from '../../../api/client/loop/wording.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../text/marked-text.ts'
 import { waitingMeanings } from '../../objects/waiting-meanings.ts'
 import type { ActOf } from './event.ts'
 import { messageSentence, named, oneOr, reasoned, who, whom, type Group, type Words } from './phrases.ts'
@@ -32,13 +32,13 @@ const isOneContainer = ({ events }: Group<ActOf<'exited' | 'waiting'>>): boolean
 
 export function exitedWords(group: Group<ActOf<'exited'>>): Words {
   const { act } = group.shown
-  const container = isOneContainer(group) ? `Container ${code(act.container)}` : 'A container'
+  const container = isOneContainer(group) ? prose`Container ${code(act.container)}` : 'A container'
   return {
     noun: 'Pod',
     title: act.reason,
     isHeading: true,
     result: ['exits', 'exit'],
-    sentence: `${container} ${oneOr(group, 'of', 'in each of')} ${named(group, 'Pod')} ${exitText(act)}.`,
+    sentence: prose`${container} ${oneOr(group, 'of', 'in each of')} ${named(group, 'Pod')} ${exitText(act)}.`,
   }
 }
 
@@ -46,48 +46,48 @@ export function waitingWords(group: Group<ActOf<'waiting'>>): Words {
   const { act, actor } = group.shown
   const meaning = waitingMeanings.get(act.reason) ?? 'cannot yet run'
   const isBackOff = act.reason.endsWith('BackOff')
-  const container = isOneContainer(group) ? `container ${code(act.container)}` : 'a container'
+  const container = isOneContainer(group) ? prose`container ${code(act.container)}` : 'a container'
   const hasMessage = isOneContainer(group) && act.message && !isBackOff && act.reason !== 'ErrImagePull'
-  const message = hasMessage ? ` ${messageSentence(act.message)}` : ''
-  const short = `${who(actor)} ${meaning} ${container} (${act.reason}).`
+  const message = hasMessage ? prose` ${messageSentence(act.message)}` : ''
+  const short = prose`${who(actor)} ${meaning} ${container} (${act.reason}).`
   return {
     noun: 'Pod',
     title: act.reason,
     isHeading: !isBackOff,
-    sentence: `${who(actor)} ${meaning} ${container} in ${named(group, 'Pod')} (${act.reason}).${message}`,
+    sentence: prose`${who(actor)} ${meaning} ${container} in ${named(group, 'Pod')} (${act.reason}).${message}`,
     forms: [short + message, short],
   }
 }
 
 /** Says why the kubelet reports a phase or a change of readiness. */
-function kubeletSentence(group: Group<ActOf<'phase'>>): string {
+function kubeletSentence(group: Group<ActOf<'phase'>>): Prose {
   const { phase, isProbed, isHooked, isStopped, message } = group.shown.act
   const pods = named(group, 'Pod')
-  const reports = `the kubelet reports ${oneOr(group, 'the pod', 'the pods')} as ${phase}`
+  const reports = prose`the kubelet reports ${oneOr(group, 'the pod', 'the pods')} as ${phase}`
   const has = oneOr(group, 'has', 'have')
   switch (phase) {
     case 'Succeeded':
-      if (isStopped) return `The containers of ${pods} exited with code 0 when they were stopped, so ${reports}.`
-      return `${pods} ${has} finished without an error, so the kubelet reports ${oneOr(group, 'it', 'them')} as Succeeded.`
+      if (isStopped) return prose`The containers of ${pods} exited with code 0 when they were stopped, so ${reports}.`
+      return prose`${pods} ${has} finished without an error, so the kubelet reports ${oneOr(group, 'it', 'them')} as Succeeded.`
     case 'Failed': {
-      const sentence = `${pods} cannot continue, so the kubelet reports ${oneOr(group, 'it', 'them')} as Failed.`
-      return message ? `${sentence} ${messageSentence(message)}` : sentence
+      const sentence = prose`${pods} cannot continue, so the kubelet reports ${oneOr(group, 'it', 'them')} as Failed.`
+      return message ? prose`${sentence} ${messageSentence(message)}` : sentence
     }
     case 'Ready':
-      if (isProbed) return `The readiness probe of ${pods} passes, so ${reports}.`
+      if (isProbed) return prose`The readiness probe of ${pods} passes, so ${reports}.`
       if (isHooked)
-        return `The containers of ${pods} are running, and their ${code('postStart')} hook has ended. They have no readiness probe, so ${reports}.`
-      return `The containers of ${pods} are running and have no readiness probe, so ${reports}.`
+        return prose`The containers of ${pods} are running, and their ${code('postStart')} hook has ended. They have no readiness probe, so ${reports}.`
+      return prose`The containers of ${pods} are running and have no readiness probe, so ${reports}.`
     case 'not ready':
-      if (isProbed) return `The readiness probe of ${pods} does not pass, so ${reports}.`
-      return `A container of ${pods} is not running, so ${reports}.`
+      if (isProbed) return prose`The readiness probe of ${pods} does not pass, so ${reports}.`
+      return prose`A container of ${pods} is not running, so ${reports}.`
   }
 }
 
 export function phaseWords(group: Group<ActOf<'phase'>>): Words {
   const { act, actor, saw } = group.shown
   const { phase, isProbed } = act
-  const action = `${actor === 'kubelet' ? 'reports' : 'marks'} ${named(group, 'Pod')} as ${phase}`
+  const action = prose`${actor === 'kubelet' ? 'reports' : 'marks'} ${named(group, 'Pod')} as ${phase}`
   const whole = group.events.every((event) => event.saw === saw) ? writeSentence(group) : undefined
   const sentence = actor === 'kubelet' ? kubeletSentence(group) : (whole ?? reasoned(whom(actor), saw, action))
   const is = isProbed
@@ -98,7 +98,7 @@ export function phaseWords(group: Group<ActOf<'phase'>>): Words {
     title: phase,
     result: results[phase],
     sentence,
-    forms: [sentence, `${who(actor)} ${action}.`],
+    forms: [sentence, prose`${who(actor)} ${action}.`],
     clause: phase === 'Ready' ? { is } : undefined,
   }
 }

@@ -3,7 +3,7 @@ import type { Pod } from '../../../api/generated/types.ts'
 import { builtInKinds } from '../../../api/kinds/registry.ts'
 import { shortText } from '../../../kernel/short-text.ts'
 import type { WriteFacts } from '../../observer/history/write-facts.ts'
-import { code, literal } from '../../../text/marked-text.ts'
+import { code, joined, literal, prose, type Prose } from '../../../text/marked-text.ts'
 import { counted } from '../../../text/number.ts'
 import { revisionOf, type ActOf, type RequestAnswer, type StoryEvent } from './event.ts'
 import { changesOf, changesText, updateText, valueText } from '../../objects/change-words.ts'
@@ -46,15 +46,15 @@ const userVerbs: Readonly<Record<string, string>> = {
 }
 
 /** Names what a request's path points to, by its kind. A list and a creation have no name in their path. */
-function targetText({ verb, target }: ActOf<'requested'>): string {
+function targetText({ verb, target }: ActOf<'requested'>): Prose {
   const [resource = '', name] = target.split('/')
   if (resource === '') return code(target)
   const kind = builtInKinds.find((each) => each.plural === resource)?.kind
   if (!kind) {
-    if (name) return `the object ${code(name)} of type ${code(resource)}`
-    return `${verb === 'create' ? 'an object' : 'the objects'} of type ${code(resource)}`
+    if (name) return prose`the object ${code(name)} of type ${code(resource)}`
+    return prose`${verb === 'create' ? 'an object' : 'the objects'} of type ${code(resource)}`
   }
-  if (name) return `${shortKind(kind)} ${code(name)}`
+  if (name) return prose`${shortKind(kind)} ${code(name)}`
   if (verb !== 'create') return `the ${plural(shortKind(kind))}`
   return `${/^[AEIO]/.test(kind) ? 'an' : 'a'} ${kind}`
 }
@@ -70,12 +70,12 @@ function intentOf({ act, write }: StoryEvent<ActOf<'requested'>>): readonly [ver
   if (sentFields.length > 0 && sentFields.every((path) => path[0] === 'spec' && path[1] === 'template'))
     return ['change the pod template of', objectsText([write!.object])]
   if (write) return [special ?? writeVerbs[write.effect.type] ?? 'change', objectsText([write.object])]
-  const part = act.subresource && !special ? `the ${code(act.subresource)} subresource of ` : ''
+  const part = act.subresource && !special ? prose`the ${code(act.subresource)} subresource of ` : ''
   return [special ?? userVerbs[act.verb] ?? act.verb, part + targetText(act)]
 }
 
 /** With the values, where the history still has the object's versions. */
-function detailedIntent(event: StoryEvent<ActOf<'requested'>>): string {
+function detailedIntent(event: StoryEvent<ActOf<'requested'>>): Prose {
   const { effect, change, sentFields, unsetFields = [] } = event.write ?? {}
   const { before, after } = change ?? {}
   const intent = intentOf(event).join(' ')
@@ -86,10 +86,10 @@ function detailedIntent(event: StoryEvent<ActOf<'requested'>>): string {
     event.write!.kind !== 'Secret' &&
     changesOf(before, after, sentFields).length === 1
   )
-    return `remove the field ${code(pathText(defaulted.path))} from ${objectsText([event.write!.object])}, which resets it to its default of ${code(valueText(defaulted.after, defaulted.path))}`
+    return prose`remove the field ${code(pathText(defaulted.path))} from ${objectsText([event.write!.object])}, which resets it to its default of ${code(valueText(defaulted.after, defaulted.path))}`
   if (effect?.type === 'scaled' && (!change || changesOf(before, after).length === 1))
     return `${intent} from ${effect.from} to ${counted(effect.to, 'replica')}`
-  if (effect?.type === 'created') return `${intent}${after ? gistText(after) : ''}`
+  if (effect?.type === 'created') return prose`${intent}${after ? gistText(after) : ''}`
   const isUpdate =
     effect && event.act.subresource !== 'approval' && (effect.type === 'scaled' || !writeVerbs[effect.type])
   return (isUpdate && before && after && updateText(before, after, false, sentFields)) || intent
@@ -98,34 +98,36 @@ function detailedIntent(event: StoryEvent<ActOf<'requested'>>): string {
 const detailedMax = 3
 const refusalMax = 280
 
-function statusesText(events: readonly StoryEvent[]): string {
+function statusesText(events: readonly StoryEvent[]): Prose {
   const statuses = new Map(
     events.map((event) => [revisionOf(event), event.write?.change?.after?.metadata.labels?.status]),
   )
-  const known = [...statuses].flatMap(([revision, status]) => (status ? `revision ${revision} as ${code(status)}` : []))
-  return known.length > 0 ? `record ${listed(known)}` : 'store the release’s new status in its Secret'
+  const known = [...statuses].flatMap(([revision, status]) =>
+    status ? prose`revision ${revision} as ${code(status)}` : [],
+  )
+  return known.length > 0 ? prose`record ${listed(known)}` : 'store the release’s new status in its Secret'
 }
 
 /** Each verb with its objects, which are counted if there are many. */
-function summaries(events: readonly StoryEvent<ActOf<'requested'>>[]): string[] {
+function summaries(events: readonly StoryEvent<ActOf<'requested'>>[]): Prose[] {
   return [...groupBy(events, (event) => [intentOf(event)[0]])].map(([verb, own]) => {
     const objects = own.flatMap(({ write }) => write?.object ?? [])
-    return `${verb} ${objects.length === own.length ? objectsText(objects) : listed(own.map((event) => intentOf(event)[1]))}`
+    return prose`${verb} ${objects.length === own.length ? objectsText(objects) : listed(own.map((event) => intentOf(event)[1]))}`
   })
 }
 
 /** With the values, and without. */
-function intentsOf(group: Group<ActOf<'requested'>>): readonly [detailed: string, plain: string] {
+function intentsOf(group: Group<ActOf<'requested'>>): readonly [detailed: Prose, plain: Prose] {
   const own = group.events.filter((event) => revisionOf(event) === undefined)
   const record = group.events.find((event) => revisionOf(event) !== undefined && event.write?.effect.type === 'created')
   const isStatus = own.length === 0 && !record && group.shown.write?.effect.type === 'updated'
   if (isStatus) return [statusesText(group.events), statusesText(group.events)]
   const events = own.length > 0 || record ? own : group.events
   const first = record ? [`record revision ${revisionOf(record)} of the release`] : []
-  const plain = [...first, ...summaries(events)].join(', and ')
+  const plain = joined([...first, ...summaries(events)], ', and ')
   const isDetailed =
     events.length <= detailedMax && events.some((event) => detailedIntent(event) !== intentOf(event).join(' '))
-  return [isDetailed ? [...first, ...new Set(events.map(detailedIntent))].join(', and ') : plain, plain]
+  return [isDetailed ? joined([...first, ...new Set(events.map(detailedIntent))], ', and ') : plain, plain]
 }
 
 /** Begins a chapter's sentence about a request. A verb in its base form follows. */
@@ -140,23 +142,27 @@ export function requestedWords(group: Group<ActOf<'requested'>>): Words {
   const client = actor === 'window' ? 'This window' : actor
   const [detailed, plain] = intentsOf(group)
   const title = act.isRetry ? 'Request repeated' : 'Request sent'
-  const sentence = `${client} asks ${act.isRetry ? 'again' : 'the API server'} to ${detailed}.`
+  const sentence = prose`${client} asks ${act.isRetry ? 'again' : 'the API server'} to ${detailed}.`
   if (act.isRetry)
-    return { title, sentence, forms: [`${client} asks again to ${plain}, and this time the API server allows it.`] }
-  if (act.subresource === 'eviction') return { title, sentence, forms: [`${client} asks to ${plain}.`] }
+    return {
+      title,
+      sentence,
+      forms: [prose`${client} asks again to ${plain}, and this time the API server allows it.`],
+    }
+  if (act.subresource === 'eviction') return { title, sentence, forms: [prose`${client} asks to ${plain}.`] }
   const own = group.events.filter((event) => revisionOf(event) === undefined)
   if (own.length === 0) return { title, sentence, forms: [`Helm ${plain.replace(/^\w+/, '$&s')}.`] }
   const subject = requesterText(group.shown)
   const [long, short] = intentsOf({ ...group, events: own })
   const intents = own.length > 1 && long.length > short.length * 2 ? [short] : [long, short]
-  return { title, sentence, forms: intents.map((intent) => `${subject} ${intent}.`) }
+  return { title, sentence, forms: intents.map((intent) => prose`${subject} ${intent}.`) }
 }
 
 /** The names in a rejection's cause, which is plain text because a request's own views show it too. */
 const causeNames = /(?<= )["']([^"'\s]+)["']|(?<=^budget |^the namespace | in namespace )[a-z\d.-]*[a-z\d]/g
 
 /** Marks the names in a rejection's cause, and leaves out the API server's own message, which follows a colon. */
-function causeText(cause: string): string {
+function causeText(cause: string): Prose {
   const [summary = ''] = cause.split(': ')
   if (summary.includes('`')) return literal(summary)
   return summary
@@ -165,11 +171,11 @@ function causeText(cause: string): string {
 }
 
 /** Says why the API server refused, as a marked clause with its full stop. The refusal's message follows, if it has one. */
-export function refusalText({ cause, detail }: Rejection): string {
+export function refusalText({ cause, detail }: Rejection): Prose {
   // A webhook's or a policy's message begins by naming it again.
   const message = detail.replace(/^.*?denied (the )?request: /s, '') || cause.split(': ').slice(1).join(': ')
   const clause = `${clipped(causeText(cause), refusalMax)}.`
-  return message ? `${clause} ${messageSentence(message, refusalMax)}` : clause
+  return message ? prose`${clause} ${messageSentence(message, refusalMax)}` : clause
 }
 
 export function rejectedWords({ shown, count }: Group<ActOf<'rejected'>>): Words {
@@ -179,9 +185,9 @@ export function rejectedWords({ shown, count }: Group<ActOf<'rejected'>>): Words
     noun: 'Request',
     title: `rejected (${status})`,
     isHeading: true,
-    sentence: `${rejects}${count > 1 ? '. It rejects the first' : ''} because ${refusalText({ ...rejection, detail: '' })}`,
+    sentence: prose`${rejects}${count > 1 ? '. It rejects the first' : ''} because ${refusalText({ ...rejection, detail: '' })}`,
     forms: [
-      `${rejects}, because ${refusalText(rejection)}`,
+      prose`${rejects}, because ${refusalText(rejection)}`,
       rejection.obstacle
         ? `${rejects} because of ${objectsText([rejection.obstacle])}.`
         : `${rejects} with HTTP status ${status}.`,
@@ -197,10 +203,10 @@ export function relayedWords({ shown }: Group<ActOf<'relayed'>>): Words {
     return {
       title: `Relay to ${name} failed`,
       isHeading: true,
-      sentence: `The API server allows the request and passes it to ${relay}, but the client gets an error. ${messageSentence(error, refusalMax)}`,
+      sentence: prose`The API server allows the request and passes it to ${relay}, but the client gets an error. ${messageSentence(error, refusalMax)}`,
       // The end of a chain of errors is its cause.
       forms: [
-        `The request fails at ${relay}. ${messageSentence(error.split(': ').slice(-3).join(': '), refusalMax)}`,
+        prose`The request fails at ${relay}. ${messageSentence(error.split(': ').slice(-3).join(': '), refusalMax)}`,
         `The request fails at ${relay}.`,
       ],
     }
@@ -233,7 +239,7 @@ export function answeredWords({ shown: { act } }: Group<ActOf<'answered'>>): Wor
   return {
     title,
     isHeading: true,
-    sentence: `The API server ${does}.${act.error && ` ${messageSentence(shortText(act.error, 200))}`}`,
+    sentence: prose`The API server ${does}.${act.error && prose` ${messageSentence(shortText(act.error, 200))}`}`,
   }
 }
 
@@ -248,14 +254,14 @@ const storage: Readonly<
 }
 
 /** Says what a deletion waits for, or what a cordon or a taint means. '' for any other write. */
-export function consequenceText({ effect, change, isMirror, node }: WriteFacts): string {
+export function consequenceText({ effect, change, isMirror, node }: WriteFacts): Prose {
   const { finalizers = [], deletionGracePeriodSeconds: grace } = change?.after?.metadata ?? {}
   switch (effect.type) {
     case 'deleted':
     case 'terminating':
       if (isMirror) return 'The object only mirrors a static pod, so no container stops.'
       if (finalizers.some((each) => !each.endsWith('/job-tracking')))
-        return `It stays Terminating until its ${finalizers.length > 1 ? 'finalizers' : 'finalizer'} ${listedNames(finalizers)} ${finalizers.length > 1 ? 'are' : 'is'} removed.`
+        return prose`It stays Terminating until its ${finalizers.length > 1 ? 'finalizers' : 'finalizer'} ${listedNames(finalizers)} ${finalizers.length > 1 ? 'are' : 'is'} removed.`
       if (node && !change?.after && (change?.before as Pod | undefined)?.status?.phase === 'Running')
         return 'The API server removes the pod at once, without waiting for the kubelet to confirm that its containers have stopped.'
       return node && grace ? `The containers get up to ${grace} s to stop.` : ''
@@ -285,7 +291,7 @@ export function storedWords(group: Group): Words {
     isHeading: true,
     result: [`is ${outcome}`, `are ${outcome}`],
     sentence:
-      `The API server authenticates, authorizes and admits the request. Then it ${does} ${named(group, write.kind)} ${where}. ${consequence}`.trim(),
+      prose`The API server authenticates, authorizes and admits the request. Then it ${does} ${named(group, write.kind)} ${where}. ${consequence}`.trim(),
     forms: consequence && group.count === 1 ? [consequence] : [],
   }
 }
@@ -297,42 +303,42 @@ export function committedWords({ count, shown: { write } }: Group): Words {
     sentence:
       count > 1
         ? `etcd commits ${count} changes, each as a new revision, and the API server passes them on to its watchers.`
-        : `etcd commits the change to ${code(write!.etcdKey)} as revision ${write!.revision}, and the API server passes it on to its watchers.`,
+        : prose`etcd commits the change to ${code(write!.etcdKey)} as revision ${write!.revision}, and the API server passes it on to its watchers.`,
   }
 }
 
-function proposalText({ type, key, changedKeys, members }: EtcdWrite): string {
+function proposalText({ type, key, changedKeys, members }: EtcdWrite): Prose {
   if (type === 'members')
-    return `change etcd’s members, so that the voting members are ${listed(members.map(({ name }) => (name ? code(name) : 'a new one')))}`
+    return prose`change etcd’s members, so that the voting members are ${listed(members.map(({ name }) => (name ? code(name) : 'a new one')))}`
   if (type === 'compact') return 'compact etcd, which drops old revisions'
-  if (changedKeys === 0) return `send etcd a request (${code(type)}) that changes no key`
-  const keys = changedKeys > 1 ? `${changedKeys} keys, starting at ${code(key)},` : code(key)
-  return `${type === 'deleteRange' ? 'delete' : 'write'} ${keys} directly in etcd, where no API server checks the change`
+  if (changedKeys === 0) return prose`send etcd a request (${code(type)}) that changes no key`
+  const keys = changedKeys > 1 ? prose`${changedKeys} keys, starting at ${code(key)},` : code(key)
+  return prose`${type === 'deleteRange' ? 'delete' : 'write'} ${keys} directly in etcd, where no API server checks the change`
 }
 
 export function proposedWords({ count, shown: { act, failed } }: Group<ActOf<'proposed'>>): Words {
   const { client, index, key, revision, changedKeys, outcome } = act.entry
   const applied = changedKeys > 0 ? `It becomes revision ${revision}.` : 'It changes no key.'
-  const result = failed ? `etcd then refuses to apply it. ${messageSentence(outcome)}` : applied
+  const result = failed ? prose`etcd then refuses to apply it. ${messageSentence(outcome)}` : applied
   return {
     noun: 'Change',
     title: failed ? 'refused' : 'committed',
     sentence:
       count > 1
-        ? `etcd commits ${count} entries from ${code(client)}. No API server checks them.`
-        : `etcd commits ${code(key ? `${client} ${key}` : client)} as log entry ${index}, and no API server checks it. ${result}`,
-    ...(count === 1 && !failed && { forms: [`You ${proposalText(act.entry)}.`] }),
+        ? prose`etcd commits ${count} entries from ${code(client)}. No API server checks them.`
+        : prose`etcd commits ${code(key ? `${client} ${key}` : client)} as log entry ${index}, and no API server checks it. ${result}`,
+    ...(count === 1 && !failed && { forms: [prose`You ${proposalText(act.entry)}.`] }),
   }
 }
 
 export const reviewedWords = (group: Group<ActOf<'reviewed'>>): Words => ({
   title: `${group.shown.act.isMutating ? 'Mutating' : 'Validating'} webhook called`,
-  sentence: `During admission, the API server asks ${named(group, 'webhook')} to review the object.`,
+  sentence: prose`During admission, the API server asks ${named(group, 'webhook')} to review the object.`,
 })
 
 export const chargedWords = (group: Group): Words => ({
   title: 'Quota charged',
-  sentence: `During admission, the API server adds to the usage of ${named(group, 'ResourceQuota')}.`,
+  sentence: prose`During admission, the API server adds to the usage of ${named(group, 'ResourceQuota')}.`,
 })
 
 export function mutatedWords({ shown, count }: Group<ActOf<'mutated'>>): Words {
@@ -341,10 +347,10 @@ export function mutatedWords({ shown, count }: Group<ActOf<'mutated'>>): Words {
   const content = all.filter(({ path }) => !path.includes('annotations'))
   const changes = content.length > 0 ? content : all
   const { kind } = shown.record.request!.writes.at(-1)!
-  const objects = count > 1 ? `the ${plural(shortKind(kind))}` : `${shortKind(kind)} ${code(shown.subject)}`
+  const objects = count > 1 ? `the ${plural(shortKind(kind))}` : prose`${shortKind(kind)} ${code(shown.subject)}`
   return {
     noun: kind,
     title: 'changed by admission',
-    sentence: `Before the API server stores ${objects}, the admission plugin ${code(plugin)} ${changesText(changes, kind, true) || 'rewrites the object'}.`,
+    sentence: prose`Before the API server stores ${objects}, the admission plugin ${code(plugin)} ${changesText(changes, kind, true) || 'rewrites the object'}.`,
   }
 }

@@ -1,6 +1,6 @@
 /** For each type of event: its weight, its stage and its words. */
 import { kindOfKey } from '../../../api/machinery/component-record.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, joined, prose, type Prose } from '../../../text/marked-text.ts'
 import { cloudCallWords, decidedWords, resumedWords, unattendedWords } from './decisions.ts'
 import { isUsers, type Act, type ActOf, type Observation, type EventRole, type StoryEvent } from './event.ts'
 import {
@@ -176,13 +176,13 @@ const table: { readonly [T in Act['type']]?: Entry<ActOf<T>> } = {
     words: ({ shown: { act, actor } }) => ({
       title: `Warning: ${act.reason}`,
       sentence:
-        `${who(actor)} reports a warning. ${messageSentence(act.message)}` +
+        prose`${who(actor)} reports a warning. ${messageSentence(act.message)}` +
         (act.reason === 'UnexpectedJob'
           ? ' This is usual for a Job that was created by hand, and does not stop it.'
           : ''),
       forms: [
-        `${who(actor)} reports a warning. ${messageSentence(act.message, warningMax)}`,
-        `${who(actor)} reports the warning ${code(act.reason)}.`,
+        prose`${who(actor)} reports a warning. ${messageSentence(act.message, warningMax)}`,
+        prose`${who(actor)} reports the warning ${code(act.reason)}.`,
       ],
     }),
   },
@@ -190,9 +190,9 @@ const table: { readonly [T in Act['type']]?: Entry<ActOf<T>> } = {
   unschedulable: {
     role: (event) => ({ ...trouble(event), continues: false }),
     words: (group) => {
-      const finds = `${who(group.shown.actor)} finds no node for ${named(group, 'Pod')}`
-      const sentence = `${finds}. ${messageSentence(group.shown.act.message)}`
-      return { noun: 'Pod', title: 'unschedulable', isHeading: true, sentence, forms: [sentence, `${finds}.`] }
+      const finds = prose`${who(group.shown.actor)} finds no node for ${named(group, 'Pod')}`
+      const sentence = prose`${finds}. ${messageSentence(group.shown.act.message)}`
+      return { noun: 'Pod', title: 'unschedulable', isHeading: true, sentence, forms: [sentence, prose`${finds}.`] }
     },
   },
   exited: {
@@ -307,7 +307,7 @@ const table: { readonly [T in Act['type']]?: Entry<ActOf<T>> } = {
     role: ({ act }) => ({ failed: act.failed, variant: act.title }),
     words: ({ shown: { act } }) => {
       const sentences = sentencesOf(act.text)
-      return { title: act.title, sentence: act.text, forms: [sentences.slice(0, 2).join(' '), sentences[0] ?? ''] }
+      return { title: act.title, sentence: act.text, forms: [joined(sentences.slice(0, 2), ' '), sentences[0] ?? ''] }
     },
   },
 }
@@ -334,7 +334,7 @@ export function roleOf(event: Observation): EventRole {
 export const wordsOf = (group: Group): Words =>
   (entryOf(group.shown).words ?? plainly('updated', (objects) => `updates ${objects}`))(group)
 export const wordsOfOne = (event: StoryEvent): Words => wordsOf({ events: [event], shown: event, count: 1 })
-export const sawOf = (event: StoryEvent): string | undefined => entryOf(event).saw?.(event) ?? event.saw
+export const sawOf = (event: StoryEvent): Prose | undefined => entryOf(event).saw?.(event) ?? event.saw
 export const variantOf = (event: StoryEvent): string | undefined =>
   (table[event.act.type] as Entry | undefined)?.variant?.(event.act)
 

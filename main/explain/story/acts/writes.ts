@@ -1,7 +1,7 @@
 /** The words for components' writes. */
 import { machineOf } from '../../../../preload/contract/process-id.ts'
 import { updateText } from '../../objects/change-words.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, joined, prose, type Prose } from '../../../text/marked-text.ts'
 import { isFinalized, isUsers, type ActOf, type StoryEvent } from './event.ts'
 import {
   listedNames,
@@ -26,12 +26,12 @@ function whichWrite({ events, shown, count }: Group): string {
 }
 
 /** Words a step's writes with the reason that the actor gave. One reconcile's figures do not explain another's writes. */
-export function writeWords(group: Group, title: string, does: (objects: string) => string): Words {
+export function writeWords(group: Group, title: string, does: (objects: Prose) => Prose): Words {
   const { events, shown, count } = group
   const { actor, saw, write } = shown
   const noun = write!.kind
   const action = does(named(group, noun))
-  const plain = `${who(actor)} ${action}.`
+  const plain = prose`${who(actor)} ${action}.`
   // Two reconciles may each see one pod missing.
   const isAlike = ({ saw: own, act, record }: StoryEvent): boolean =>
     own === saw && (act.type !== 'created' || noun !== 'Pod' || record.request?.work === shown.record.request?.work)
@@ -39,7 +39,7 @@ export function writeWords(group: Group, title: string, does: (objects: string) 
     const sentence = writeSentence(group) ?? reasoned(whom(actor), saw, action)
     return { noun, title, sentence, forms: [sentence, plain] }
   }
-  const sentence = `${plain} ${whichWrite(group)} because ${saw}.`
+  const sentence = prose`${plain} ${whichWrite(group)} because ${saw}.`
   const explainedMax = shown.act.type === 'scaled' ? 2 : 1
   return { noun, title, sentence, forms: count > explainedMax ? [plain] : [sentence, plain] }
 }
@@ -48,7 +48,8 @@ export const createdWords = (group: Group): Words => ({
   ...writeWords(
     group,
     'created',
-    (objects) => `creates ${objects}${group.shown.write!.isMirror ? ', which shows the static pod in the API' : ''}`,
+    (objects) =>
+      prose`creates ${objects}${group.shown.write!.isMirror ? ', which shows the static pod in the API' : ''}`,
   ),
   ...(group.shown.write!.kind !== 'Pod' && { result: ['is created', 'are created'] }),
 })
@@ -70,7 +71,11 @@ export function deletedWords(group: Group): Words {
   return {
     noun: write!.kind,
     title: 'deleted',
-    ...withForms('the kubelet', 'the containers have stopped', `deletes ${named(group, write!.kind)} from the API`),
+    ...withForms(
+      'the kubelet',
+      'the containers have stopped',
+      prose`deletes ${named(group, write!.kind)} from the API`,
+    ),
     clause: { is: ['is gone', 'are gone'], isDetail: true },
     isHeading: true,
     result: ['stops', 'stop'],
@@ -80,26 +85,26 @@ export function deletedWords(group: Group): Words {
 export function updatedWords(group: Group): Words {
   const { kind, change } = group.shown.write!
   if (group.shown.record.request?.span.name.endsWith('/approval'))
-    return writeWords(group, 'approved', (objects) => `approves ${objects}`)
+    return writeWords(group, 'approved', (objects) => prose`approves ${objects}`)
   const first = group.events[0]!.write?.change?.before
   // Endpoints and rules have no names, so their differences by position mean nothing.
   const isDetailed = group.count === 1 && !/^(Endpoint|ClusterRole$)/.test(kind)
   const changed = isDetailed && first && change?.after ? updateText(first, change.after, true) : undefined
-  return writeWords(group, 'updated', (objects) => changed ?? `updates ${objects}`)
+  return writeWords(group, 'updated', (objects) => changed ?? prose`updates ${objects}`)
 }
 
 export function ownerWords(group: Group<ActOf<'adopted' | 'released'>>): Words {
   const { type } = group.shown.act
   const owners = objectsText(group.events.map(({ act }) => act.owner))
   return writeWords(group, type, (objects) =>
-    type === 'adopted' ? `makes ${owners} the owner of ${objects}` : `releases ${objects} from ${owners}`,
+    type === 'adopted' ? prose`makes ${owners} the owner of ${objects}` : prose`releases ${objects} from ${owners}`,
   )
 }
 
 export function statusWords(group: Group<ActOf<'status'>>): Words {
   const { ready, desired } = group.shown.act
   const counts = desired !== undefined && group.count === 1 ? ` to show ${ready} of ${desired} ready` : ''
-  return writeWords(group, 'status updated', (objects) => `updates the status of ${objects}${counts}`)
+  return writeWords(group, 'status updated', (objects) => prose`updates the status of ${objects}${counts}`)
 }
 
 function nodeStateText(state: string): string {
@@ -111,12 +116,12 @@ export function nodeWords(group: Group<ActOf<'node'>>): Words {
   const { act, actor, picture } = group.shown
   const { state, message } = act
   const title = nodeStateText(state)
-  if (actor !== 'kubelet') return writeWords(group, title, (objects) => `marks ${objects} as ${title}`)
-  const kubelet = oneOr(group, `The kubelet on ${code(machineOf(picture.process ?? ''))}`, 'Each kubelet')
+  if (actor !== 'kubelet') return writeWords(group, title, (objects) => prose`marks ${objects} as ${title}`)
+  const kubelet = oneOr(group, prose`The kubelet on ${code(machineOf(picture.process ?? ''))}`, 'Each kubelet')
   return {
     noun: 'Node',
     title,
-    sentence: `${kubelet} reports its node as ${title}.${state === 'NotReady' ? ` ${messageSentence(message)}` : ''}`,
+    sentence: prose`${kubelet} reports its node as ${title}.${state === 'NotReady' ? prose` ${messageSentence(message)}` : ''}`,
   }
 }
 
@@ -124,7 +129,9 @@ export function taintWords(group: Group<ActOf<'tainted' | 'untainted'>>): Words 
   const { type, taint } = group.shown.act
   const words = (text: string): Words =>
     writeWords(group, type, (nodes) =>
-      type === 'tainted' ? `adds the taint ${code(text)} to ${nodes}` : `removes the taint ${code(text)} from ${nodes}`,
+      type === 'tainted'
+        ? prose`adds the taint ${code(text)} to ${nodes}`
+        : prose`removes the taint ${code(text)} from ${nodes}`,
     )
   return { ...words(taint), forms: words(taint.replace('node.kubernetes.io/', '')).forms!.slice(-1) }
 }
@@ -132,8 +139,8 @@ export function taintWords(group: Group<ActOf<'tainted' | 'untainted'>>): Words 
 export function reachedWords(group: Group<ActOf<'reached'>>): Words {
   const { state, message } = group.shown.act
   const namesVolume = state === 'Bound' && message && group.count === 1
-  const does = (objects: string): string =>
-    namesVolume ? `binds ${objects} to volume ${code(message)}` : `marks ${objects} as ${state}`
+  const does = (objects: string): Prose =>
+    namesVolume ? prose`binds ${objects} to volume ${code(message)}` : `marks ${objects} as ${state}`
   return { ...writeWords(group, state, does), isHeading: true }
 }
 
@@ -143,7 +150,11 @@ export function scaledWords(group: Group<ActOf<'scaled'>>): Words {
   const [first, last] = [events[0]!.act, events.at(-1)!.act]
   const direction = first.to > first.from ? 'up' : 'down'
   const range = `from ${first.from} to ${last.to}${events.length > 1 ? ` in ${events.length} steps` : ''}`
-  return writeWords(group, `scaled ${direction}`, (objects) => `scales ${objects} ${count > 1 ? direction : range}`)
+  return writeWords(
+    group,
+    `scaled ${direction}`,
+    (objects) => prose`scales ${objects} ${count > 1 ? direction : range}`,
+  )
 }
 
 export function boundWords(group: Group<ActOf<'bound'>>): Words {
@@ -152,22 +163,22 @@ export function boundWords(group: Group<ActOf<'bound'>>): Words {
   const nodes = all.length > 2 ? `${all.length} nodes` : listedNames(all)
   // The scheduler waits for the claim's volumeName, so the status Bound may come after it.
   const isAfterClaim = shown.predecessors.some((each) => !isUsers(each) && shown.act.claims.includes(each.about[0]!))
-  const claims = isAfterClaim ? ` and ${oneOr(group, 'its claim is', 'their claims are')} now bound` : ''
-  const binds = `${named(group, 'Pod')} ${oneOr(group, 'has', 'have')} no node yet${claims}, so ${whom(shown.actor)} binds ${oneOr(group, 'it', 'them')} to ${listedNames(all)}.`
+  const claims = isAfterClaim ? prose` and ${oneOr(group, 'its claim is', 'their claims are')} now bound` : ''
+  const binds = prose`${named(group, 'Pod')} ${oneOr(group, 'has', 'have')} no node yet${claims}, so ${whom(shown.actor)} binds ${oneOr(group, 'it', 'them')} to ${listedNames(all)}.`
   const chosen =
-    count === 1 ? 'That node was chosen' : `For Pod ${code(shown.subject)}, ${code(shown.act.node)} was chosen`
-  const why = shown.saw && `${chosen} because ${shown.saw}.`
+    count === 1 ? 'That node was chosen' : prose`For Pod ${code(shown.subject)}, ${code(shown.act.node)} was chosen`
+  const why = shown.saw && prose`${chosen} because ${shown.saw}.`
   return {
     noun: 'Pod',
     title: 'scheduled',
-    sentence: [binds, why, placementText(group)].filter(Boolean).join(' '),
+    sentence: joined([binds, why, placementText(group)].filter(Boolean), ' '),
     forms: [binds],
-    clause: { does: (pods) => `the scheduler puts ${pods} on ${nodes}` },
+    clause: { does: (pods) => prose`the scheduler puts ${pods} on ${nodes}` },
   }
 }
 
 /** The rule that narrowed the scheduler's choice. One between replicas only shows once the first has a node. */
-export function placementText({ events }: Pick<Group, 'events'>): string {
+export function placementText({ events }: Pick<Group, 'events'>): Prose {
   const ruled = events.findLast(({ rules }) => rules)
-  return ruled ? `Pod ${code(ruled.subject)} ${ruled.rules}.` : ''
+  return ruled ? prose`Pod ${code(ruled.subject)} ${ruled.rules}.` : ''
 }

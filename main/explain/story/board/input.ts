@@ -1,5 +1,6 @@
 import type { Chapter } from '../../../../preload/contract/story.ts'
 import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
+import type { Prose } from '../../../text/marked-text.ts'
 import type { Section } from '../fold/outline.ts'
 import type { StoryOutcome } from '../outcome/story-outcome.ts'
 import type { RequestCourse } from '../outcome/requests.ts'
@@ -10,7 +11,7 @@ export interface BoardInput {
   readonly folded: ReadonlyMap<string, Section>
   /** What happened beside the path, and its summary. */
   readonly aside: readonly Section[]
-  readonly summary: string
+  readonly summary: Prose
   readonly outcome: StoryOutcome
   readonly lead: ObjectKey | undefined
   readonly start: number

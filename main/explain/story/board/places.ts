@@ -13,7 +13,7 @@ import { isMachineRecord } from '../../observer/recording/machine-records.ts'
 import { isEviction, isHelmRecord, objectOf, type StoryEvent } from '../acts/event.ts'
 import { timesText, titleOf } from '../acts/phrases.ts'
 import { isDiagnosis, wordsOfOne } from '../acts/table.ts'
-import { unmarked } from '../../../text/marked-text.ts'
+import { unmarked, type Prose } from '../../../text/marked-text.ts'
 
 /** An API object, or a row of events: an actor's own work, or a pod's calls. */
 export type Place = { readonly object: ObjectKey } | { readonly row: string; readonly labels: Texts }
@@ -54,7 +54,7 @@ export const placeOf = perObject((event: StoryEvent): Place => {
 export const keyOfPlace = (place: Place): string => ('row' in place ? place.row : place.object)
 
 /** Words a decision by what its actor does. The title stands in where there is no room, or where causes are hidden. */
-function decisionTexts(event: StoryEvent, action: string, withCauses: boolean): Texts {
+function decisionTexts(event: StoryEvent, action: Prose, withCauses: boolean): Texts {
   const title = lowerFirst(wordsOfOne(event).title)
   return withCauses || !isDiagnosis(event) ? [`${event.actor} ${unmarked(action)}`, title] : [title]
 }

@@ -8,7 +8,7 @@ import { statusLine } from '../../../kernel/http1.ts'
 import type { CallTrace } from '../../../kernel/network/call-trace.ts'
 import { hostPort } from '../../../kernel/network/connection.ts'
 import { endOf } from '../../../kernel/network/hop.ts'
-import { unmarked } from '../../../text/marked-text.ts'
+import { joined, unmarked, type Prose } from '../../../text/marked-text.ts'
 import { counted } from '../../../text/number.ts'
 import { clockText } from '../../../text/time.ts'
 import type { Snapshot } from '../../diagnosis/snapshot.ts'
@@ -104,7 +104,7 @@ function stepOf(
   }
 }
 
-function outcomeOf(call: CallTrace, title: string, sentence: string): Outcome {
+function outcomeOf(call: CallTrace, title: Prose, sentence: Prose): Outcome {
   const common = { title, sentence, isDiagnosis: true }
   if (isPending(call)) return { ...common, type: 'running', state: 'waiting' }
   return call.hasFailed ? { ...common, type: 'refused', state: 'failed' } : { ...common, type: 'done', state: 'done' }
@@ -178,7 +178,7 @@ export function tellCall(
   return {
     chapters,
     pods: [...new Set(pods.map((party) => objectKey('Pod', party!.pod!)))],
-    outcome: outcomeOf(call, headingOf(call), [cause.sentence, whoAnswered(call), exit].filter(Boolean).join(' ')),
+    outcome: outcomeOf(call, headingOf(call), joined([cause.sentence, whoAnswered(call), exit].filter(Boolean), ' ')),
     call: {
       picture: { ...picture, notes },
       deciding: groups.find(({ main }) => main === cause.decision)?.key,

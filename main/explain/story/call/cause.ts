@@ -11,14 +11,14 @@ import type { Diagnosis } from '../../diagnosis/diagnosis.ts'
 import { findingsOf } from '../../diagnosis/findings.ts'
 import type { Snapshot } from '../../diagnosis/snapshot.ts'
 import { failingCallsOf } from '../../observer/evidence/traced-calls.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../text/marked-text.ts'
 import type { SnapshotAtCall } from './fields.ts'
 import { decidingCall, idOf, serviceHopOf } from './names.ts'
 import type { HopDecision } from './sequence.ts'
 
 export interface Cause {
   readonly decision: HopDecision
-  readonly sentence: string
+  readonly sentence: Prose
   readonly field: Suspect | undefined
   readonly finding: ShownFinding | undefined
 }
@@ -60,16 +60,16 @@ function choiceOf(
 }
 
 /** Says what the hop did, for a call that worked or that the diagnosis does not explain. */
-function ownSentence({ call, words }: HopDecision): string {
+function ownSentence({ call, words }: HopDecision): Prose {
   const attempt = words.type === 'lookup' && !call.dialed ? decisiveAttempt(call.lookup!) : undefined
   if (attempt) {
     const reply = markedAttempt(attempt)
-    return words.failed ? `${words.sentence} ${reply}` : reply
+    return words.failed ? prose`${words.sentence} ${reply}` : reply
   }
   const rule = serviceHopOf(call)
   const isPinned = words.type === 'answer' && rule?.affinity === 'kept' && rule.choices > 1
   return isPinned
-    ? `${words.sentence} The Service’s ${code('sessionAffinity')} keeps this client on that pod.`
+    ? prose`${words.sentence} The Service’s ${code('sessionAffinity')} keeps this client on that pod.`
     : words.sentence
 }
 
@@ -85,6 +85,6 @@ export function causeOf(call: CallTrace, decisions: readonly HopDecision[], atCa
   if (!finding) return { decision, sentence: ownSentence(decision), field, finding }
   // A finding about an object or a component does not say where this call stopped.
   const stop = finding.code === 'wrong-port' ? last : decision
-  const lead = found.call ? '' : `${stop.words.sentence} `
+  const lead = found.call ? '' : prose`${stop.words.sentence} `
   return { decision, sentence: lead + finding.cause, field, finding }
 }

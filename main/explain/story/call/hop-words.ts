@@ -20,7 +20,7 @@ import {
 } from '../../../kernel/network/hop.ts'
 import { addressesOf, type Lookup } from '../../../kernel/network/lookup.ts'
 import { buildCommand } from '../../../text/build-command.ts'
-import { code, unmarked } from '../../../text/marked-text.ts'
+import { code, prose, unmarked, type Prose } from '../../../text/marked-text.ts'
 import { counted } from '../../../text/number.ts'
 import { fieldIn, podIn, targetPortField, type SnapshotAtCall } from './fields.ts'
 import { commandAt, describe, type HopCommand } from './hop-commands.ts'
@@ -34,7 +34,7 @@ export interface HopWords extends Omit<Leads, 'command'> {
   readonly title: string
   readonly detail: string
   /** Marked text, unlike the other fields. */
-  readonly sentence: string
+  readonly sentence: Prose
   readonly failed?: boolean
   /** Replaces the title when two calls are compared. It leaves out random choices. */
   readonly comparisonKey?: string
@@ -66,7 +66,7 @@ export function lookupWords(
       ...common,
       field,
       detail: 'from /etc/hosts',
-      sentence: `${who} found ${code(name)} in ${code('/etc/hosts')}, so it did not ask a DNS server.`,
+      sentence: prose`${who} found ${code(name)} in ${code('/etc/hosts')}, so it did not ask a DNS server.`,
     }
   }
   const service = attempt?.service ? objectAt('Service', attempt.service) : undefined
@@ -86,7 +86,7 @@ export function lookupWords(
       title: `${name}: ${attempt ? replyText(attempt) : 'no name server'}`,
       detail,
       failed: true,
-      sentence: `${who} looked up ${code(name)}, but got no address.`,
+      sentence: prose`${who} looked up ${code(name)}, but got no address.`,
     }
   }
   const comparisonKey = `${name} ${attempt?.service}`
@@ -95,16 +95,16 @@ export function lookupWords(
       ...asked,
       comparisonKey,
       detail: 'kept from an earlier lookup',
-      sentence: `${who} reused the address from an earlier lookup.`,
+      sentence: prose`${who} reused the address from an earlier lookup.`,
     }
-  const full = attempt!.name === name ? '' : `, which its DNS search list expanded to ${code(attempt!.name)}`
+  const full = attempt!.name === name ? '' : prose`, which its DNS search list expanded to ${code(attempt!.name)}`
   const headless =
-    clusterIP === 'None' ? ` ${markedTitle(service!)} is headless, so the answer is a pod’s own address.` : ''
+    clusterIP === 'None' ? prose` ${markedTitle(service!)} is headless, so the answer is a pod’s own address.` : ''
   return {
     ...asked,
     comparisonKey,
     detail: `from ${attempt!.server ? 'CoreDNS' : attempt!.nameserver}`,
-    sentence: `${who} looked up ${code(name)}${full}.${headless}`,
+    sentence: prose`${who} looked up ${code(name)}${full}.${headless}`,
     facts: [...asked.facts, ['Answer', why]],
   }
 }
@@ -119,12 +119,12 @@ export function balancerWords(
   const [title, does, field] = {
     port: [
       `No listener on ${from.port}`,
-      `does not listen on port ${from.port}, because ${markedTitle(service)} has no such port`,
+      prose`does not listen on port ${from.port}, because ${markedTitle(service)} has no such port`,
       'spec.ports',
     ],
     source: [
       'Source not allowed',
-      `dropped the connection, because ${code(source)} is not in the ${code('loadBalancerSourceRanges')} of ${markedTitle(service)}`,
+      prose`dropped the connection, because ${code(source)} is not in the ${code('loadBalancerSourceRanges')} of ${markedTitle(service)}`,
       'spec.loadBalancerSourceRanges',
     ],
     targets: [
@@ -150,31 +150,31 @@ export function serviceWords(hop: ServiceHop, { hops }: Pick<CallTrace, 'hops'>,
   const service = objectAt('Service', name)
   const actor = `rule for ${titleOf(service)}`
   const common = { type: 'service', actor, route: `kube-proxy/${machine}`, command: describe(service) }
-  const subject = `The rule for ${markedTitle(service)}`
-  const arrival = isNodePort ? `The connection arrived at node port ${from.port} of ${code(machine)}. ` : ''
-  const stale = isStale ? ` kube-proxy was not running on ${code(machine)}, so the rule may be out of date.` : ''
+  const subject = prose`The rule for ${markedTitle(service)}`
+  const arrival = isNodePort ? prose`The connection arrived at node port ${from.port} of ${code(machine)}. ` : ''
+  const stale = isStale ? prose` kube-proxy was not running on ${code(machine)}, so the rule may be out of date.` : ''
   if (!to) {
     const { obstacle, source } = endOf(hops)!
-    const stop = (title: string, detail: string, why: string, field: string): HopWords => ({
+    const stop = (title: string, detail: string, why: Prose, field: string): HopWords => ({
       ...common,
       title,
       detail,
       failed: true,
-      sentence: `${arrival}${subject} ${why}.${stale}`,
+      sentence: prose`${arrival}${subject} ${why}.${stale}`,
       field: fieldIn(service, `spec.${field}`, atCall),
     })
     if (obstacle?.type === 'source-range')
       return stop(
         'Source not allowed',
         source,
-        `dropped the connection, because ${code(source)} is not in the Service’s ${code('loadBalancerSourceRanges')}`,
+        prose`dropped the connection, because ${code(source)} is not in the Service’s ${code('loadBalancerSourceRanges')}`,
         'loadBalancerSourceRanges',
       )
     if (obstacle?.type === 'no-local-endpoints')
       return stop(
         `No pod on ${machine}`,
         `${localPolicy}: Local`,
-        `dropped the connection, because the Service’s ${code(localPolicy)} is ${code('Local')} and none of its pods runs on ${code(machine)}`,
+        prose`dropped the connection, because the Service’s ${code(localPolicy)} is ${code('Local')} and none of its pods runs on ${code(machine)}`,
         localPolicy ?? 'selector',
       )
     return stop(
@@ -189,14 +189,14 @@ export function serviceWords(hop: ServiceHop, { hops }: Pick<CallTrace, 'hops'>,
   const method = choices > 1 ? ` ${choiceText(hop)}` : ''
   const chose =
     affinity === 'kept'
-      ? `sent this client to the same endpoint as before, because of ${code('sessionAffinity')}`
+      ? prose`sent this client to the same endpoint as before, because of ${code('sessionAffinity')}`
       : `chose ${picked}${method}`
   const translation = from.port === to.port ? '' : ` It changed port ${from.port} to the target port, ${to.port}.`
   return {
     ...common,
     title: `${isNodePort ? 'nodePort' : 'port'} ${from.port} → targetPort ${to.port}`,
     detail: affinity === 'kept' ? 'same pod, by sessionAffinity' : `picks ${picked}`,
-    sentence: `${arrival}${subject} ${chose}.${translation}${stale}`,
+    sentence: prose`${arrival}${subject} ${chose}.${translation}${stale}`,
     field: targetPortField(name, port, atCall),
     facts: [
       ['Dialed', hostPort(from)],
@@ -219,7 +219,7 @@ export function sourceWords(
     title: `source becomes ${to}`,
     comparisonKey: 'masquerade',
     detail: `was ${from}`,
-    sentence: `${code(machine)} replaced the source address ${code(from)} with ${code(to)}, so that the reply returns through this node.`,
+    sentence: prose`${code(machine)} replaced the source address ${code(from)} with ${code(to)}, so that the reply returns through this node.`,
     field: isExternal ? fieldIn(objectAt('Service', rule.name), 'spec.externalTrafficPolicy', atCall) : undefined,
     command: buildCommand('conntrack -L', [], {}, { node: machine }),
   }
@@ -237,18 +237,18 @@ export function policyWords({ direction, pod, policies, rule }: PolicyHop, atCal
     route: 'network/reachability',
     command: describe(policy),
   }
-  const side = `${direction === 'ingress' ? 'into' : 'out of'} ${markedTitle(own)}`
+  const side = prose`${direction === 'ingress' ? 'into' : 'out of'} ${markedTitle(own)}`
   if (rule !== undefined)
     return {
       ...common,
       title: `${direction} allowed`,
-      sentence: `${markedTitle(policy)} allowed the connection ${side}.`,
+      sentence: prose`${markedTitle(policy)} allowed the connection ${side}.`,
       field: fieldIn(policy, `spec.${direction}[${rule}]`, atCall),
     }
   return {
     ...common,
     title: `Dropped on ${direction}`,
-    sentence: `${markedTitle(policy)}${others} did not allow this connection ${side}, so it was dropped.`,
+    sentence: prose`${markedTitle(policy)}${others} did not allow this connection ${side}, so it was dropped.`,
     failed: true,
     field: fieldIn(policy, `spec.${direction}`, atCall),
     facts: [['Policies', policies.join(', ')]],
@@ -277,7 +277,7 @@ export function lossWords({ hops, client, protocol }: CallTrace): HopWords {
       failed: true,
       title: `Nothing on ${isPortOpen ? hostPort(destination) : `port ${destination.port}`}`,
       detail: party.pod ? `it ${listensText(end, protocol)}` : 'and no node port matches',
-      sentence: `${markedParty(party)} refused the connection, because nothing listens on ${code(hostPort(destination))}.`,
+      sentence: prose`${markedParty(party)} refused the connection, because nothing listens on ${code(hostPort(destination))}.`,
       command: commandAt(party, 'ss -ltun'),
       route: `runtime/${party.machine}`,
     }
@@ -288,9 +288,9 @@ export function lossWords({ hops, client, protocol }: CallTrace): HopWords {
   const sentence =
     lost &&
     {
-      'no-route': `${code(machine)} has no route to ${code(lost.address)}.`,
-      'no-route-back': `${code(machine)} has no route back to ${code(lost.address)}, so the reply was lost.`,
-      'no-hairpin': `The bridge on ${code(machine)} does not have ${code('hairpinMode')} enabled, so it cannot send a packet back to the pod that sent it.`,
+      'no-route': prose`${code(machine)} has no route to ${code(lost.address)}.`,
+      'no-route-back': prose`${code(machine)} has no route back to ${code(lost.address)}, so the reply was lost.`,
+      'no-hairpin': prose`The bridge on ${code(machine)} does not have ${code('hairpinMode')} enabled, so it cannot send a packet back to the pod that sent it.`,
     }[lost.type]
   const onNode = { 'no-route': 'ip route', filter: 'iptables -S' }[obstacle!.type as string]
   const listed = /^no-(rule|host)$/.test(obstacle!.type) ? 'services,endpointslices -A' : 'nodes'

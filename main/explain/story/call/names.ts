@@ -6,7 +6,7 @@ import type { CallTrace } from '../../../kernel/network/call-trace.ts'
 import { hostPort } from '../../../kernel/network/connection.ts'
 import { endOf, type ObjectField, type Party, type ServiceHop } from '../../../kernel/network/hop.ts'
 import { withoutGeneratedParts, withoutTemplateHash } from '../../../text/pod-name.ts'
-import { code, literal, unmarked } from '../../../text/marked-text.ts'
+import { code, literal, prose, unmarked, type Prose } from '../../../text/marked-text.ts'
 import { gatewayGroup } from '../../objects/object.ts'
 import { builtInGroup } from '../outcome/findings.ts'
 import { addressesOf, type Lookup } from '../../../kernel/network/lookup.ts'
@@ -30,7 +30,7 @@ export function objectAt(kind: string, key: string): ObjectId {
 }
 
 /** Names an object for a sentence, with its name marked as code. */
-export const markedTitle = ({ kind, name }: ObjectField): string => `${kind} ${code(withoutTemplateHash(name))}`
+export const markedTitle = ({ kind, name }: ObjectField): Prose => prose`${kind} ${code(withoutTemplateHash(name))}`
 
 /** Names an object for a picture, as plain text. */
 export const titleOf = (object: ObjectField): string => unmarked(markedTitle(object))
@@ -39,15 +39,15 @@ export const titleOf = (object: ObjectField): string => unmarked(markedTitle(obj
 export const podOf = (party: Party | undefined): ObjectId | undefined =>
   party?.pod?.includes('/') && !party.pod.startsWith('(') ? objectAt('Pod', party.pod) : undefined
 
-export function markedParty(party: Party): string {
+export function markedParty(party: Party): Prose {
   const pod = podOf(party)
   if (pod) return markedTitle(pod)
-  if (party.pod) return `Container at ${code(party.address)}`
-  return party.machine === 'host' ? 'This computer' : `Machine ${code(party.machine)}`
+  if (party.pod) return prose`Container at ${code(party.address)}`
+  return party.machine === 'host' ? 'This computer' : prose`Machine ${code(party.machine)}`
 }
 
 /** Names a picture's column for a sentence. A client's column is titled with its program, or else with its pod. */
-export function markedActor({ type, title, object }: CallParty): string {
+export function markedActor({ type, title, object }: CallParty): Prose {
   if (object && title === titleOf(object)) return markedTitle(object)
   return type === 'client' && !title.includes(' ') ? code(title) : literal(title)
 }
@@ -62,7 +62,7 @@ export function shortName(party: Party): string {
 }
 
 /** Names the Ingress or Gateway whose proxy served a call, or else the proxy itself. The result is marked text. */
-export function entryTitle({ proxied }: CallTrace): string | undefined {
+export function entryTitle({ proxied }: CallTrace): Prose | undefined {
   const entry = proxied?.gateway ?? proxied?.source
   return entry ? markedTitle(entry) : proxied?.proxy
 }
@@ -70,9 +70,9 @@ export function entryTitle({ proxied }: CallTrace): string | undefined {
 export const serviceHopOf = ({ hops }: Pick<CallTrace, 'hops'>): ServiceHop | undefined =>
   hops.findLast((hop) => hop.type === 'service')
 
-export function resolvedText(lookup: Lookup): string {
+export function resolvedText(lookup: Lookup): Prose {
   const [first, second] = addressesOf(lookup)
-  return `${code(lookup.name)} is ${code(first)}${second ? ' and others' : ''}`
+  return prose`${code(lookup.name)} is ${code(first)}${second ? ' and others' : ''}`
 }
 
 /** Names what the client meant to reach. */

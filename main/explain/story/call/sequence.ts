@@ -5,7 +5,7 @@ import { statusLine } from '../../../kernel/http1.ts'
 import { CallTrace } from '../../../kernel/network/call-trace.ts'
 import { hostPort, type Endpoint } from '../../../kernel/network/connection.ts'
 import { endOf, type Hop, type Party } from '../../../kernel/network/hop.ts'
-import { code, unmarked } from '../../../text/marked-text.ts'
+import { code, prose, unmarked } from '../../../text/marked-text.ts'
 import { askingField, fieldIn, type SnapshotAtCall } from './fields.ts'
 import { describe } from './hop-commands.ts'
 import {
@@ -137,7 +137,7 @@ export class Sequence {
     if (declaredIn && dialed) {
       const owner = idOf(declaredIn)
       const title = request ? `${request.method} ${request.path}` : 'Opens a connection'
-      const sentence = `${markedTitle(owner)} defines this call to port ${dialed.port}.`
+      const sentence = prose`${markedTitle(owner)} defines this call to port ${dialed.port}.`
       this.#decide(call, from, {
         type: 'declared',
         actor: titleOf(owner),
@@ -172,7 +172,7 @@ export class Sequence {
       const tunnel = this.#party({ type: 'rule', title: 'Port forward', detail: 'API server, kubelet' })
       const { party: chosen } = endOf(hops)!
       const sentence =
-        `The port forward sends every connection to ${chosen ? markedParty(chosen) : 'one pod'}. ` +
+        prose`The port forward sends every connection to ${chosen ? markedParty(chosen) : 'one pod'}. ` +
         'The kubelet connected to `localhost` inside that pod, so no Service rule or NetworkPolicy applied.'
       this.#decide(call, move(tunnel, dialed), {
         type: 'forward',
@@ -205,7 +205,7 @@ export class Sequence {
           actor: hop.machine,
           title: `hostPort ${hop.from.port} → ${hop.to!.port}`,
           detail: 'to the pod on this node',
-          sentence: `${code(hop.machine)} passed the connection to the pod that has this ${code('hostPort')}.`,
+          sentence: prose`${code(hop.machine)} passed the connection to the pod that has this ${code('hostPort')}.`,
           field: pod && fieldIn(pod, 'spec.containers', atCall),
           command: pod && describe(pod),
         })

@@ -3,7 +3,7 @@ import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import { statusLine } from '../../../kernel/http1.ts'
 import type { CallTrace } from '../../../kernel/network/call-trace.ts'
 import { endOf, type LoginOutcome, type ProxyDecision } from '../../../kernel/network/hop.ts'
-import { code, literal } from '../../../text/marked-text.ts'
+import { code, literal, prose, type Prose } from '../../../text/marked-text.ts'
 import { counted } from '../../../text/number.ts'
 import { fieldIn, proxyPassField, type SnapshotAtCall } from './fields.ts'
 import { describe } from './hop-commands.ts'
@@ -33,7 +33,7 @@ function rewrittenPath(call: CallTrace): string | undefined {
   return path === call.request?.path ? undefined : path
 }
 
-export function tlsWords(call: CallTrace, client: string): HopWords {
+export function tlsWords(call: CallTrace, client: Prose): HopWords {
   const { end, serverName, secret } = call
   const target = secret ? objectAt('Secret', secret) : undefined
   const common = {
@@ -43,9 +43,9 @@ export function tlsWords(call: CallTrace, client: string): HopWords {
     detail: serverName ? `for ${serverName}` : 'without a server name',
   }
   const server = markedParty(call.server!)
-  const holder = target ? `in ${markedTitle(target)}` : `of ${server}`
-  const own = secret === '' ? 'the proxy’s default certificate' : `the certificate ${holder}`
-  const failed = (title: string, sentence: string, detail = common.detail): HopWords => ({
+  const holder = target ? prose`in ${markedTitle(target)}` : prose`of ${server}`
+  const own = secret === '' ? 'the proxy’s default certificate' : prose`the certificate ${holder}`
+  const failed = (title: string, sentence: Prose, detail = common.detail): HopWords => ({
     ...common,
     title,
     sentence,
@@ -53,17 +53,17 @@ export function tlsWords(call: CallTrace, client: string): HopWords {
     failed: true,
   })
   if (end?.type === 'untrusted')
-    return failed('Certificate not trusted', `${client} rejected ${own}: ${code(end.error)}.`)
+    return failed('Certificate not trusted', prose`${client} rejected ${own}: ${code(end.error)}.`)
   if (end?.type === 'not-tls')
     return failed(
       'No TLS on this port',
-      `${client} began a TLS handshake, but ${server} speaks plain HTTP on port ${endOf(call.hops)!.destination.port}.`,
+      prose`${client} began a TLS handshake, but ${server} speaks plain HTTP on port ${endOf(call.hops)!.destination.port}.`,
       'it speaks plain HTTP',
     )
   if (end?.type === 'tls-refused')
-    return failed('Handshake refused', `${server} ended the TLS handshake: ${code(end.error)}.`)
-  const subject = serverName ? `for ${code(serverName)}` : common.detail
-  return { ...common, title: 'TLS handshake', sentence: `The TLS handshake ${subject} used ${own}.` }
+    return failed('Handshake refused', prose`${server} ended the TLS handshake: ${code(end.error)}.`)
+  const subject = serverName ? prose`for ${code(serverName)}` : common.detail
+  return { ...common, title: 'TLS handshake', sentence: prose`The TLS handshake ${subject} used ${own}.` }
 }
 
 export function proxyWords(decision: ProxyDecision, call: CallTrace, atCall: SnapshotAtCall): HopWords {
@@ -86,36 +86,41 @@ export function proxyWords(decision: ProxyDecision, call: CallTrace, atCall: Sna
       title: `Rule ${match}`,
       detail: `to ${backend && titleOf(backend)}, ${path ? `as ${path}` : counted(choices ?? 0, 'endpoint')}`,
       comparisonKey: `${match} ${service} ${path} ${innerCalls(call)[0]?.dialed?.port}`,
-      sentence: `${who} matched the request with its rule ${code(match)}. The proxy ${path ? `rewrote the path to ${code(path)} and ` : ''}forwarded the request to an endpoint of ${backend && markedTitle(backend)}.`,
+      sentence: prose`${who} matched the request with its rule ${code(match)}. The proxy ${path ? prose`rewrote the path to ${code(path)} and ` : ''}forwarded the request to an endpoint of ${backend && markedTitle(backend)}.`,
     }
   }
   const { end, request } = call
   const failed = call.hasFailed
   if (outcome === 'no-route') {
-    const asked = `host ${code(hostOf(call))} and path ${code(request?.path)}`
-    let missed = nearest ? ` The closest rule is in ${markedTitle(nearest.source)}, but ${literal(nearest.why)}.` : ''
-    if (omitted && (nearest?.part ?? 'host') === 'host') missed = ` The proxy ignores ${markedTitle(omitted.source)}.`
+    const asked = prose`host ${code(hostOf(call))} and path ${code(request?.path)}`
+    let missed = nearest
+      ? prose` The closest rule is in ${markedTitle(nearest.source)}, but ${literal(nearest.why)}.`
+      : ''
+    if (omitted && (nearest?.part ?? 'host') === 'host')
+      missed = prose` The proxy ignores ${markedTitle(omitted.source)}.`
     return {
       ...common,
       actor: proxy,
       failed,
       title: 'No rule matches',
       detail: `${hostOf(call)}${request?.path}`,
-      sentence: `No rule of ${literal(proxy)} matches ${asked}.${missed}`,
+      sentence: prose`No rule of ${literal(proxy)} matches ${asked}.${missed}`,
     }
   }
   const location = end?.type === 'status' && end.location
   const why = outcome === 'bad-backend' && backend ? `it found no backend ${service}:${decision.servicePort}` : text
   const does = location ? `redirects to ${location}` : why
-  const matched = source ? `${who} matched the request. ` : ''
-  const action = location ? `redirected the client to ${code(location)}` : `answered by itself: ${literal(why)}`
+  const matched = source ? prose`${who} matched the request. ` : ''
+  const action = location
+    ? prose`redirected the client to ${code(location)}`
+    : prose`answered by itself: ${literal(why)}`
   return {
     ...common,
     failed,
     title: match ? `Rule ${match}` : 'The proxy answers',
     detail: does,
     comparisonKey: outcome,
-    sentence: `${matched}The proxy ${action}.`,
+    sentence: prose`${matched}The proxy ${action}.`,
   }
 }
 
@@ -129,18 +134,18 @@ export function proxyPassWords(call: CallTrace, atCall: SnapshotAtCall): HopWord
     title: `location ${location}`,
     detail: `proxy_pass ${target}`,
     comparisonKey: `${location} ${target}`,
-    sentence: `nginx in ${markedParty(call.server!)} forwarded the request to ${code(target)}${path ? `, with the path ${code(path)}` : ''}.`,
+    sentence: prose`nginx in ${markedParty(call.server!)} forwarded the request to ${code(target)}${path ? prose`, with the path ${code(path)}` : ''}.`,
     field: proxyPassField(call, atCall),
     facts: [['Configuration', place]],
   }
 }
 
-const logins: Readonly<Record<LoginOutcome, (name: string) => string>> = {
-  accepted: (name) => `accepted the login${name && ` of ${code(name)}`}`,
+const logins: Readonly<Record<LoginOutcome, (name: string) => Prose>> = {
+  accepted: (name) => prose`accepted the login${name && prose` of ${code(name)}`}`,
   'no-password': () => 'requires a password, but the client sent none',
-  'wrong-password': (name) => `rejected the password${name && ` of ${code(name)}`}`,
-  'unknown-user': (name) => `has no user ${code(name)}`,
-  'unknown-database': (name) => `has no database ${code(name)}`,
+  'wrong-password': (name) => prose`rejected the password${name && prose` of ${code(name)}`}`,
+  'unknown-user': (name) => prose`has no user ${code(name)}`,
+  'unknown-database': (name) => prose`has no database ${code(name)}`,
   'not-http': () => 'is a web server, so it could not understand what the client sent',
 }
 
@@ -154,10 +159,10 @@ export function answerWords(call: CallTrace): HopWords {
     ['Connection', isReused ? 'reused' : 'new'],
   ] as const
   const common = { ...atServer(call), type: 'answer', detail: `sees ${source}`, failed: call.hasFailed, facts }
-  const wordsFor = (title: string, does: string): HopWords => ({
+  const wordsFor = (title: string, does: Prose): HopWords => ({
     ...common,
     title,
-    sentence: `${markedParty(call.server!)} ${does}.`,
+    sentence: prose`${markedParty(call.server!)} ${does}.`,
   })
   const [status, login] = [statusOf(call), call.decision('login')]
   if (status === undefined) {
@@ -179,15 +184,15 @@ export function answerWords(call: CallTrace): HopWords {
       )
     return wordsFor(
       `Listens on ${destination.port}`,
-      `${placeholder ? 'is a placeholder, and ' : ''}accepted the connection on port ${destination.port} from ${code(source)}`,
+      prose`${placeholder ? 'is a placeholder, and ' : ''}accepted the connection on port ${destination.port} from ${code(source)}`,
     )
   }
-  const location = end?.type === 'status' && end.location ? ` and a redirect to ${code(end.location)}` : ''
+  const location = end?.type === 'status' && end.location ? prose` and a redirect to ${code(end.location)}` : ''
   const error = status >= 400 && innerCalls(call).length === 0 && call.decision('server-error')?.text.replace(/\.$/, '')
-  const asked = request ? `${code(`${request.method} ${request.path}`)} ` : ''
-  const answered = `answered ${asked}with status ${status}${location}${error ? `: ${code(error)}` : ''}`
+  const asked = request ? prose`${code(`${request.method} ${request.path}`)} ` : ''
+  const answered = prose`answered ${asked}with status ${status}${location}${error ? prose`: ${code(error)}` : ''}`
   return wordsFor(
     statusLine(status),
-    placeholder ? `is a placeholder, which ${answered} without running the application` : answered,
+    placeholder ? prose`is a placeholder, which ${answered} without running the application` : answered,
   )
 }

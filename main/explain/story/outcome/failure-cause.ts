@@ -1,4 +1,5 @@
 /** Finds the diagnosis that explains why a command failed. */
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import type { Finding } from '../../diagnosis/diagnosis.ts'
 import { findingsOf } from '../../diagnosis/findings.ts'
 import { explainRefusal } from '../../diagnosis/judges/refusal/explain.ts'
@@ -23,12 +24,14 @@ function webhookFinding(command: Command, failure: StoryEvent | undefined, snaps
   const all = [...snapshot.list('MutatingWebhookConfiguration'), ...snapshot.list('ValidatingWebhookConfiguration')]
   const configuration = all.find(({ webhooks }) => webhooks?.some((each) => each.name === name))
   const finding = findingsOf(snapshot).findingFor(configuration)
-  return finding?.effect ? { ...finding, symptom: `${finding.effect} ${finding.symptom ?? finding.cause}` } : finding
+  return finding?.effect
+    ? { ...finding, symptom: prose`${finding.effect} ${finding.symptom ?? finding.cause}` }
+    : finding
 }
 
 export interface FailureCause {
   /** Whole sentences, with a finding's marks. */
-  readonly text: string
+  readonly text: Prose
   /** The command that Problems blames. */
   readonly blamed?: Command | undefined
 }

@@ -1,5 +1,6 @@
 import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
 import { kindOfKey, nameOfKey, objectKeyOf } from '../../../api/machinery/component-record.ts'
+import type { Prose } from '../../../text/marked-text.ts'
 import { createDiagnoser } from '../../diagnosis/diagnose.ts'
 import { lazy } from '../../diagnosis/lazy.ts'
 import { memo } from '../../objects/memo.ts'
@@ -13,7 +14,7 @@ const diagnosedMax = 10
 /** An error that Problems had for an object when the story began. */
 export interface Repair {
   readonly object: ObjectKey
-  readonly cause: string
+  readonly cause: Prose
   /** The object on which the cause was found, such as a workload's pod or its node. */
   readonly origin: ObjectKey
 }

@@ -12,7 +12,7 @@ import type { RequestFacts } from '../../observer/history/request-facts.ts'
 import type { Selection } from '../../observer/history/selection.ts'
 import { isRemoval, objectsOf, type WriteFacts } from '../../observer/history/write-facts.ts'
 import { observed, type Act, type Observation } from '../acts/event.ts'
-import { literal } from '../../../text/marked-text.ts'
+import { literal, prose, type Prose } from '../../../text/marked-text.ts'
 import { actorNamed, componentOf } from './actors.ts'
 import { attribute } from './attribute.ts'
 import { workRecords } from './work-records.ts'
@@ -91,13 +91,13 @@ export function readWrites(records: readonly StoredRecord[], selection: Selectio
   })
 }
 
-function schedulerReason(record: StoredRecord<'decision'>, { effect }: WriteFacts): string | undefined {
+function schedulerReason(record: StoredRecord<'decision'>, { effect }: WriteFacts): Prose | undefined {
   if (effect.type === 'bound') {
     const decision = factsOf(record)
     const reasons = new Set(
       decision.feasible === 1 && !decision.rules ? decision.rejected.flatMap((each) => each.reasons) : [],
     )
-    return `${choiceReason(decision)}${reasons.size > 0 ? `. For the other nodes, the filters reported: ${literal(proseList([...reasons]))}` : ''}`
+    return prose`${choiceReason(decision)}${reasons.size > 0 ? prose`. For the other nodes, the filters reported: ${literal(proseList([...reasons]))}` : ''}`
   }
   return isRemoval(effect.type) ? preemptionReason(factsOf(record)) : undefined
 }

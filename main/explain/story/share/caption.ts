@@ -4,7 +4,7 @@ import type { Outcome, Story } from '../../../../preload/contract/story.ts'
 import type { Countdown } from '../../../../preload/contract/topics/countdown.ts'
 import { isSystemNamespace } from '../../objects/workloads.ts'
 import type { Upcoming } from '../storyboard/upcoming.ts'
-import { code, literal, withCode } from '../../../text/marked-text.ts'
+import { code, literal, prose, withCode, type Prose } from '../../../text/marked-text.ts'
 
 /** The soonest countdown of the objects that a story waits for. `countdowns` is sorted, soonest first. */
 export function nextEventOf(story: Story | undefined, countdowns: readonly Countdown[]): Countdown | undefined {
@@ -20,20 +20,20 @@ export const upcomingOf = ({ object, label, wait }: Countdown, remaining: string
   when: `in ${remaining}`,
 })
 
-export const outcomeText = ({ title, sentence }: Outcome): string => `${title}. ${sentence}`.trim()
+export const outcomeText = ({ title, sentence }: Outcome): string => prose`${title}. ${sentence}`.trim()
 
 /** Words a heading that stands beside its command, so that it does not name the command again. */
-export function titleBeside({ type, title }: Outcome, command: CommandSummary | undefined): string {
+export function titleBeside({ type, title }: Outcome, command: CommandSummary | undefined): Prose {
   if (!command?.argv || (type !== 'refused' && type !== 'running')) return title
-  const name = [code(command.title), command.title].find((each) => title.startsWith(`${each} `))
+  const name = [code(command.title), command.title].find((each) => title.startsWith(prose`${each} `))
   return name ? `The command${title.slice(name.length)}` : title
 }
 
 /** Words a countdown as marked text. Its own words are plain, because tooltips show them too. */
-export function countdownSentence({ object, sentence, condition }: Countdown, remaining: string): string {
+export function countdownSentence({ object, sentence, condition }: Countdown, remaining: string): Prose {
   const name = object.slice(object.lastIndexOf('/') + 1)
   const event = condition ? `${sentence}, ${condition}` : sentence
-  if (event.includes('`')) return `In ${remaining}, ${literal(event)}.`
+  if (event.includes('`')) return prose`In ${remaining}, ${literal(event)}.`
   const marked = withCode(event, [name]).replace(/(?<=unless )(?!it )\S+(?= comes back| loses its)/, (node) =>
     code(node),
   )
@@ -48,8 +48,8 @@ export function captionText(
   { chapters, partial, outcome }: Story,
   next: Countdown | undefined,
   remainingText: (countdown: Countdown) => string,
-): string {
+): Prose {
   if (chapters.length === 0)
     return partial ? 'Its history was dropped, or is older than this run of the lab.' : 'Nothing has happened yet.'
-  return next ? `${outcomeText(outcome)} ${countdownSentence(next, remainingText(next))}` : outcomeText(outcome)
+  return next ? prose`${outcomeText(outcome)} ${countdownSentence(next, remainingText(next))}` : outcomeText(outcome)
 }

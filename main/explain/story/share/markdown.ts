@@ -1,5 +1,5 @@
 import { withEnds } from '../storyboard/upcoming.ts'
-import { code, markedParts, type MarkedPart } from '../../../text/marked-text.ts'
+import { code, joined, markedParts, prose, type MarkedPart, type Prose } from '../../../text/marked-text.ts'
 import { credit, type SharedStory } from './shared-story.ts'
 import type { CallPicture } from '../../../../preload/contract/call-picture.ts'
 
@@ -15,54 +15,63 @@ const withReferences = (prose: string): Part[] =>
   prose.split(/([\w./:+@#-]*[\w:])/).map((text) => ({ text, isCode: reference.test(text) }))
 
 /** Joins neighbours of one sort, because the fences of two code spans would run together. */
-function written(parts: readonly Part[]): string {
+function written(parts: readonly Part[]): Prose {
   const runs: Part[] = []
   for (const { text, isCode } of parts.filter((part) => part.text !== '')) {
     const before = runs.at(-1)?.isCode === isCode ? runs.pop()!.text : ''
     runs.push({ text: before + text, isCode })
   }
-  return runs.map(({ text, isCode }) => (isCode ? code(text) : text.replace(marks, '\\$&'))).join('')
+  return joined(
+    runs.map(({ text, isCode }) => (isCode ? code(text) : text.replace(marks, '\\$&'))),
+    '',
+  )
 }
 
 /** Writes a plain text. */
-const escaped = (text: string): string => written(withReferences(text.trim()))
+const escaped = (text: string): Prose => written(withReferences(text.trim()))
 
 /** Writes a marked text, whose names stay code. Markdown has no empty code span. */
-const marked = (text: string): string =>
+const marked = (text: string): Prose =>
   written(
     markedParts(text.trim()).flatMap((part) =>
       part.isCode ? { text: part.text || '""', isCode: true } : withReferences(part.text),
     ),
   )
 
-function callBlocks({ parties, rows, notes }: CallPicture): string[] {
+function callBlocks({ parties, rows, notes }: CallPicture): Prose[] {
   const arrows = rows.flatMap((row) =>
     row.type === 'box'
       ? []
-      : `| ${[parties[row.from]!.title, parties[row.to]!.title, row.text].map(escaped).join(' | ')} |`,
+      : prose`| ${joined([parties[row.from]!.title, parties[row.to]!.title, row.text].map(escaped), ' | ')} |`,
   )
   const table = arrows.length > 0 ? ['| From | To | What |', '| --- | --- | --- |', ...arrows] : []
-  return [table.join('\n'), ...notes.map(escaped)]
+  return [joined(table, '\n'), ...notes.map(escaped)]
 }
 
 /** The picture becomes a table of each row's states, or of a call's arrows. */
-export function markdownOf({ heading, subject, summary, captions, also, board, call }: SharedStory): string {
+export function markdownOf({ heading, subject, summary, captions, also, board, call }: SharedStory): Prose {
   const rows = (board ? withEnds(board) : [])
     .filter(({ key }) => key !== 'also')
     .map(
       ({ labels, states }) =>
-        `| ${escaped(labels[0] ?? '')} | ${states.map(({ texts }) => escaped(texts[0] ?? '')).join(' → ')} |`,
+        prose`| ${escaped(labels[0] ?? '')} | ${joined(
+          states.map(({ texts }) => escaped(texts[0] ?? '')),
+          ' → ',
+        )} |`,
     )
   const blocks = [
-    `# ${marked(heading)}`,
+    prose`# ${marked(heading)}`,
     marked(summary),
     // At the start of a line, a long fence would open a block.
-    `The story of ${code(subject)}`,
-    captions.map(({ sentence }, index) => `${index + 1}. ${marked(sentence)}`).join('\n'),
-    rows.length > 0 ? ['| What | Its states, in order |', '| --- | --- |', ...rows].join('\n') : '',
+    prose`The story of ${code(subject)}`,
+    joined(
+      captions.map(({ sentence }, index) => prose`${index + 1}. ${marked(sentence)}`),
+      '\n',
+    ),
+    rows.length > 0 ? joined(['| What | Its states, in order |', '| --- | --- |', ...rows], '\n') : '',
     ...(call ? callBlocks(call) : []),
     marked(also),
     `${credit}.`,
   ]
-  return `${blocks.filter(Boolean).join('\n\n')}\n`
+  return prose`${joined(blocks.filter(Boolean), '\n\n')}\n`
 }

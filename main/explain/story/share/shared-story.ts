@@ -6,6 +6,7 @@ import type { Storyboard } from '../../../../preload/contract/storyboard.ts'
 import { wordsText } from './command-text.ts'
 import { scrubber, scrubMarked } from './scrub.ts'
 import type { CallPicture } from '../../../../preload/contract/call-picture.ts'
+import type { Prose } from '../../../text/marked-text.ts'
 
 export interface Caption {
   /** The chapter's, which the board's marks name. No file holds it. */
@@ -56,7 +57,7 @@ export function sharedStory(
 ): SharedStory {
   const { outcome, chapters, also, board, partial, call } = story
   const text = scrubber(labFolder, call !== undefined)
-  const marked = (sentence: string): string => scrubMarked(sentence, text)
+  const marked = (sentence: Prose): string => scrubMarked(sentence, text)
   const isRepeated = call && (call.ways.length > 1 || call.ways[0]?.count !== 1)
   const ways = isRepeated
     ? call.ways.map(({ title, count }, at) => `${count} × ${title}${at === call.way ? ' (shown)' : ''}`)

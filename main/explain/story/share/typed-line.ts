@@ -1,6 +1,7 @@
 /** The commands of one typed line, taken as a whole. */
 import type { CommandSummary } from '../../../../preload/contract/history.ts'
 import type { Outcome } from '../../../../preload/contract/story.ts'
+import type { Prose } from '../../../text/marked-text.ts'
 
 /** Lists the commands of a command's line, oldest first. `commands` is newest first. */
 export function lineOf(command: CommandSummary, commands: readonly CommandSummary[]): CommandSummary[] {
@@ -20,7 +21,7 @@ export interface LinePart {
   readonly command: CommandSummary
   /** Undefined while its story has not been read. */
   readonly state: Outcome['state'] | undefined
-  readonly title: string | undefined
+  readonly title: Prose | undefined
 }
 
 export function partOf(command: CommandSummary, outcome: Outcome | undefined): LinePart {

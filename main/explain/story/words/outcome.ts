@@ -1,6 +1,7 @@
 /** Writes the top of a story: its state, its heading, its reasons, and its links. */
 import type { Outcome, StoryLink } from '../../../../preload/contract/story.ts'
 import { counted } from '../../../text/number.ts'
+import { joined } from '../../../text/marked-text.ts'
 import { findingId, fixOf } from '../../diagnosis/brief.ts'
 import type { Command } from '../../observer/history/command.ts'
 import { mayBeMistake, placeholderSentence } from '../../problems/assumed/lines.ts'
@@ -91,7 +92,10 @@ export function wordedOutcome(
       object: 'entry' in verdict && verdict.type !== 'continued' ? verdict.entry.object : undefined,
       state: isFailing ? 'failing' : states[verdict.type],
       title: headline.title + placeholderSuffix(outcome),
-      sentence: reasons.map(({ text }) => text).join(' '),
+      sentence: joined(
+        reasons.map(({ text }) => text),
+        ' ',
+      ),
       isDiagnosis: finding !== undefined || reasons.some(({ isDiagnosis }) => isDiagnosis),
       ...(problem && { problem }),
       ...(later && { continuedBy: linkOf(later) }),

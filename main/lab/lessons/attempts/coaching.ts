@@ -1,6 +1,6 @@
 import { isAbsolute } from 'node:path'
 import type { CheckFinding, CheckLine, CheckResult } from '../../../../preload/contract/lessons.ts'
-import { firstSentence, markedParts, unmarked } from '../../../text/marked-text.ts'
+import { firstSentence, markedParts, unmarked, type Prose } from '../../../text/marked-text.ts'
 import type { Lesson } from '../format/lesson.ts'
 import { withFinding } from '../runner/check-lines.ts'
 import { wasCutShort } from '../runner/runner.ts'
@@ -19,7 +19,7 @@ function namesCaller({ text, found = '' }: CheckLine, sentence: string): boolean
 }
 
 /** Checks whether a line and a sentence begin with different objects of one kind. */
-function isAboutAnother({ found = '' }: CheckLine, sentence: string): boolean {
+function isAboutAnother({ found = '' }: CheckLine, sentence: Prose): boolean {
   const [kind, name] = unmarked(sentence).split(' ')
   const [ownKind, ownName] = found.split(' ')
   return kind === ownKind && name !== ownName

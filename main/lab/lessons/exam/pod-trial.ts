@@ -1,7 +1,7 @@
 import type { ExamPoint } from '../../../../preload/contract/exam.ts'
 import { isSystemNamespace } from '../../../api/machinery/system-namespace.ts'
 import type { Lesson, Step } from '../format/lesson.ts'
-import { literal } from '../../../text/marked-text.ts'
+import { literal, prose } from '../../../text/marked-text.ts'
 import { foundLengthMax } from '../runner/check-lines.ts'
 import type { LessonRunner } from '../runner/runner.ts'
 import { gradeTask, type Grade } from './grade.ts'
@@ -85,7 +85,7 @@ export function brokenGuardFor({ text, found = '', marked }: ExamPoint): ExamPoi
     passed: false,
     guard: true,
     found: sentence.length > foundLengthMax ? `${sentence.slice(0, foundLengthMax - 1)}…` : sentence,
-    marked: `With new pods, “${literal(text)}” fails. ${marked ?? literal(found)}`.trim(),
+    marked: prose`With new pods, “${literal(text)}” fails. ${marked ?? literal(found)}`.trim(),
   }
 }
 

@@ -5,19 +5,19 @@ import { matchingRestartRule, restartsAfterExit } from '../../../api/machinery/c
 import { proseList } from '../../../api/machinery/prose-list.ts'
 import type { ContainerStatus } from '../../cri.ts'
 import type { DecisionValues } from '../../../../preload/contract/topics/decision-values.ts'
-import { code, literal, quotation } from '../../../text/marked-text.ts'
+import { code, literal, prose, quotation, type Prose } from '../../../text/marked-text.ts'
 import type { PodDecision } from './events.ts'
 
-function exitText({ name, resources }: Container, { exitCode, reason }: ContainerStatus): string {
+function exitText({ name, resources }: Container, { exitCode, reason }: ContainerStatus): Prose {
   if (reason !== 'OOMKilled')
-    return `container ${code(name)} ${exitCode === 0 ? 'finished' : 'failed'} with exit code ${exitCode}`
+    return prose`container ${code(name)} ${exitCode === 0 ? 'finished' : 'failed'} with exit code ${exitCode}`
   const limit = resources?.limits?.memory
-  return `container ${code(name)} used more ${limit ? `than its ${sizeText(limit)} memory limit` : 'memory than the node had left'} and the kernel killed it (OOMKilled)`
+  return prose`container ${code(name)} used more ${limit ? `than its ${sizeText(limit)} memory limit` : 'memory than the node had left'} and the kernel killed it (OOMKilled)`
 }
 
-function policyText(spec: PodSpec, container: Container, { exitCode }: ContainerStatus): string {
+function policyText(spec: PodSpec, container: Container, { exitCode }: ContainerStatus): Prose {
   if (matchingRestartRule(container, exitCode)) return 'a restart rule matches'
-  return `its ${code('restartPolicy')} is ${container.restartPolicy ?? spec.restartPolicy ?? 'Always'}`
+  return prose`its ${code('restartPolicy')} is ${container.restartPolicy ?? spec.restartPolicy ?? 'Always'}`
 }
 
 function exitValues(
@@ -40,8 +40,8 @@ function exitValues(
 
 export const restarts = (pod: Pod, container: Container, last: ContainerStatus): PodDecision => ({
   type: 'acts',
-  saw: `${exitText(container, last)}, and ${policyText(pod.spec!, container, last)}`,
-  action: `restarts container ${code(container.name)} in the same pod`,
+  saw: prose`${exitText(container, last)}, and ${policyText(pod.spec!, container, last)}`,
+  action: prose`restarts container ${code(container.name)} in the same pod`,
   values: exitValues(pod.spec!, container, last, true),
   isFault: true,
 })
@@ -49,28 +49,28 @@ export const restarts = (pod: Pod, container: Container, last: ContainerStatus):
 export const restartsForChange = ({ name }: Container, isResize: boolean): PodDecision => ({
   type: 'acts',
   saw: isResize
-    ? `the ${code('resizePolicy')} of container ${code(name)} is RestartContainer`
-    : `the spec now names a different image for container ${code(name)}`,
+    ? prose`the ${code('resizePolicy')} of container ${code(name)} is RestartContainer`
+    : prose`the spec now names a different image for container ${code(name)}`,
   action: 'replaces the container, and keeps the pod and its IP address',
 })
 
 export const startsEphemeral = ({ name }: Container): PodDecision => ({
   type: 'acts',
-  saw: `the pod has the new ephemeral container ${code(name)}`,
-  action: `adds ${code(name)} to the running pod, without a restart`,
+  saw: prose`the pod has the new ephemeral container ${code(name)}`,
+  action: prose`adds ${code(name)} to the running pod, without a restart`,
   label: `has container ${name} too`,
 })
 
 export const defersResize = (problem: string): PodDecision => ({
   type: 'waits',
-  saw: `the pod’s new size does not fit on the node. ${quotation(literal(problem))}`,
+  saw: prose`the pod’s new size does not fit on the node. ${quotation(literal(problem))}`,
   label: 'keeps its old size',
   action: 'defers the resize, and keeps the pod running at its old size',
 })
 
 export const backsOff = (container: Container, last: ContainerStatus, delayMs: number): PodDecision => ({
   type: 'waits',
-  saw: `container ${code(container.name)} has exited again with exit code ${last.exitCode}`,
+  saw: prose`container ${code(container.name)} has exited again with exit code ${last.exitCode}`,
   action: `waits ${Math.round(delayMs / 1000)} s before the next restart (CrashLoopBackOff)`,
   isFault: true,
 })
@@ -83,8 +83,8 @@ export function staysStopped({ spec }: Pod, status: ContainerStatus): PodDecisio
   if (!container || restartsAfterExit(container, spec!, status.exitCode)) return undefined
   return {
     type: 'gives-up',
-    saw: `${exitText(container, status)}, and ${policyText(spec!, container, status)}`,
-    action: `does not restart the failed container ${code(container.name)}`,
+    saw: prose`${exitText(container, status)}, and ${policyText(spec!, container, status)}`,
+    action: prose`does not restart the failed container ${code(container.name)}`,
     values: exitValues(spec!, container, status, false),
     isFault: true,
   }
@@ -93,26 +93,26 @@ export function staysStopped({ spec }: Pod, status: ContainerStatus): PodDecisio
 export const staysFinished = ({ metadata, spec }: Pod): PodDecision => ({
   type: 'keeps',
   isMinor: true,
-  saw: `Pod ${code(metadata.name)} has finished without an error, and its ${code('restartPolicy')} is ${spec!.containers[0]!.restartPolicy ?? spec!.restartPolicy}`,
+  saw: prose`Pod ${code(metadata.name)} has finished without an error, and its ${code('restartPolicy')} is ${spec!.containers[0]!.restartPolicy ?? spec!.restartPolicy}`,
   action: 'does not restart its containers',
 })
 
 export const waitsForInit = (pod: Pod, { name }: Container): PodDecision => ({
   type: 'waits',
-  saw: `init container ${code(name)} of Pod ${code(pod.metadata.name)} has not succeeded yet`,
-  action: `waits for ${code(name)} before it starts the next container`,
+  saw: prose`init container ${code(name)} of Pod ${code(pod.metadata.name)} has not succeeded yet`,
+  action: prose`waits for ${code(name)} before it starts the next container`,
 })
 
 export const startsAfterInit = ({ metadata }: Pod, initContainers: readonly Container[]): PodDecision => ({
   type: 'acts',
-  saw: `the init ${initContainers.length > 1 ? 'containers' : 'container'} ${proseList(initContainers.map(({ name }) => code(name)))} of Pod ${code(metadata.name)} finished with exit code 0`,
+  saw: prose`the init ${initContainers.length > 1 ? 'containers' : 'container'} ${proseList(initContainers.map(({ name }) => code(name)))} of Pod ${code(metadata.name)} finished with exit code 0`,
   action: 'starts the main containers',
 })
 
 export const waitsForProbe = ({ name }: Container): PodDecision => ({
   type: 'waits',
   isMinor: true,
-  saw: `container ${code(name)} has a readiness probe that has not passed yet`,
+  saw: prose`container ${code(name)} has a readiness probe that has not passed yet`,
   action: 'waits before it reports the pod as Ready',
   values: { type: 'readiness-pending', container: name },
 })
@@ -130,7 +130,7 @@ export function waitsForStartup(container: Container): PodDecision | undefined {
   return {
     type: 'waits',
     isMinor: true,
-    saw: `container ${code(container.name)} has a startup probe, which gives it about ${initialDelaySeconds + failureThreshold * periodSeconds} s to start (${code('failureThreshold')} ${failureThreshold} × ${code('periodSeconds')} ${periodSeconds}${delay})`,
+    saw: prose`container ${code(container.name)} has a startup probe, which gives it about ${initialDelaySeconds + failureThreshold * periodSeconds} s to start (${code('failureThreshold')} ${failureThreshold} × ${code('periodSeconds')} ${periodSeconds}${delay})`,
     action: `does not ${later ? `run the ${later}` : 'report the pod as Ready'} until the startup probe passes`,
   }
 }
@@ -140,7 +140,7 @@ export function hasStarted(container: Container, afterMs: number): PodDecision {
   return {
     type: 'acts',
     isMinor: true,
-    saw: `the startup probe of container ${code(container.name)} passes after ${Math.round(afterMs / 1000)} s`,
+    saw: prose`the startup probe of container ${code(container.name)} passes after ${Math.round(afterMs / 1000)} s`,
     action: later ? `begins the ${later}` : 'counts the container as started',
   }
 }

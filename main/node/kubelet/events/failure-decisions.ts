@@ -8,7 +8,7 @@ import type {
 } from '../../../../preload/contract/object-failure.ts'
 import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
 import type { Container, Pod, Volume } from '../../../api/generated/types.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, joined, prose, type Prose } from '../../../text/marked-text.ts'
 import { probeResultText } from '../../../api/machinery/probe-wording.ts'
 import type { PodDecision } from './events.ts'
 
@@ -19,7 +19,11 @@ export function setupDecision(pod: Pod, failure: SetupFailure, node: string, isM
   const volume = pod.spec?.volumes?.find(({ name }) => name === failure.volume)
   const { saw, awaits } = setupCause(pod, failure, volume, node)
   if (isMounted)
-    return { type: 'keeps', saw, action: `leaves volume ${failure.volume} of Pod ${code(pod.metadata.name)} as it is` }
+    return {
+      type: 'keeps',
+      saw,
+      action: prose`leaves volume ${failure.volume} of Pod ${code(pod.metadata.name)} as it is`,
+    }
   // A new namespace's root certificate, a node's network and an attachment all come by themselves.
   const isPassing =
     failure.reason === 'attach' ||
@@ -28,7 +32,7 @@ export function setupDecision(pod: Pod, failure: SetupFailure, node: string, isM
   return {
     type: 'waits',
     saw,
-    action: `waits before it starts Pod ${code(pod.metadata.name)}`,
+    action: prose`waits before it starts Pod ${code(pod.metadata.name)}`,
     awaits,
     isFault: !isPassing,
   }
@@ -39,29 +43,31 @@ type Cause = Pick<PodDecision, 'saw' | 'awaits'>
 function setupCause(pod: Pod, failure: SetupFailure, volume: Volume | undefined, node: string): Cause {
   const claim = volume?.persistentVolumeClaim?.claimName
   const awaits = claim === undefined ? [] : [keyIn(pod, 'PersistentVolumeClaim', claim)]
-  const subject = volume ? `volume ${code(volume.name)}` : 'a volume'
+  const subject = volume ? prose`volume ${code(volume.name)}` : 'a volume'
   switch (failure.reason) {
     case 'missing-object':
     case 'missing-key':
       return missingCause(pod, failure, subject, volume ? volumeSources(volume, failure.kind) : [])
     case 'host-path':
-      return { saw: `the host path ${code(volume?.hostPath?.path)} on ${code(node)} is missing or of the wrong type` }
+      return {
+        saw: prose`the host path ${code(volume?.hostPath?.path)} on ${code(node)} is missing or of the wrong type`,
+      }
     case 'attach':
     case 'multi-attach':
-      return { saw: `${subject} is not attached to ${code(node)} yet`, awaits }
+      return { saw: prose`${subject} is not attached to ${code(node)} yet`, awaits }
     case 'mount':
-      return { saw: `${subject} cannot be mounted`, awaits }
+      return { saw: prose`${subject} cannot be mounted`, awaits }
     case 'devices':
       return { saw: 'the driver has not prepared the pod’s devices' }
     case 'network':
       return failure.error === undefined
         ? {
-            saw: `no network plugin (CNI) has set up the pod network on ${code(node)}`,
+            saw: prose`no network plugin (CNI) has set up the pod network on ${code(node)}`,
             awaits: [`Node//${node}`],
           }
-        : { saw: `the network plugin (CNI) on ${code(node)} fails to connect the pod` }
+        : { saw: prose`the network plugin (CNI) on ${code(node)} fails to connect the pod` }
     case 'runtime-handler':
-      return { saw: `the container runtime on ${code(node)} has no runtime handler ${code(failure.handler)}` }
+      return { saw: prose`the container runtime on ${code(node)} has no runtime handler ${code(failure.handler)}` }
     case 'sandbox':
       return { saw: 'the container runtime cannot create the pod’s sandbox' }
   }
@@ -91,15 +97,15 @@ export function variableSources(
   return [...new Set([...single, ...whole].flatMap((reference) => reference?.name ?? []))]
 }
 
-function missingCause(pod: Pod, failure: MissingData, user: string, sources: readonly string[]): Cause {
+function missingCause(pod: Pod, failure: MissingData, user: Prose, sources: readonly string[]): Cause {
   const { kind } = failure
   if (failure.reason === 'missing-object')
     return {
-      saw: `${user} needs ${kind} ${code(failure.name)}, which does not exist`,
+      saw: prose`${user} needs ${kind} ${code(failure.name)}, which does not exist`,
       awaits: [keyIn(pod, kind, failure.name)],
     }
   return {
-    saw: `${user} needs the key ${code(failure.key)}, which ${kind} ${sources.map(code).join(' or ')} does not have`,
+    saw: prose`${user} needs the key ${code(failure.key)}, which ${kind} ${joined(sources.map(code), ' or ')} does not have`,
     awaits: sources.map((name) => keyIn(pod, kind, name)),
   }
 }
@@ -116,7 +122,7 @@ export function startDecision(pod: Pod, container: Container, failure: StartFail
 }
 
 function startCause(pod: Pod, container: Container, failure: StartFailure): Cause {
-  const subject = `container ${code(container.name)}`
+  const subject = prose`container ${code(container.name)}`
   switch (failure.reason) {
     case 'missing-object':
       return missingCause(pod, failure, subject, [])
@@ -124,17 +130,19 @@ function startCause(pod: Pod, container: Container, failure: StartFailure): Caus
       return missingCause(pod, failure, subject, variableSources(container, failure.kind, failure.key))
     case 'root-image':
     case 'root-user':
-      return { saw: `${subject} would run as root, which ${code('runAsNonRoot')} forbids` }
+      return { saw: prose`${subject} would run as root, which ${code('runAsNonRoot')} forbids` }
     case 'named-user':
-      return { saw: `${subject} has only a user name, and ${code('runAsNonRoot')} can only check a numeric user ID` }
+      return {
+        saw: prose`${subject} has only a user name, and ${code('runAsNonRoot')} can only check a numeric user ID`,
+      }
     case 'no-command':
-      return { saw: `${subject} has no command, and its image has none either` }
+      return { saw: prose`${subject} has no command, and its image has none either` }
     case 'no-executable':
-      return { saw: `${subject} runs ${code(failure.command)}, which is not in its image` }
+      return { saw: prose`${subject} runs ${code(failure.command)}, which is not in its image` }
     case 'not-executable':
-      return { saw: `${subject} runs ${code(failure.command)}, which is not executable` }
+      return { saw: prose`${subject} runs ${code(failure.command)}, which is not executable` }
     case 'other':
-      return { saw: `${subject} cannot be set up` }
+      return { saw: prose`${subject} cannot be set up` }
   }
 }
 
@@ -156,7 +164,7 @@ export function pullDecision(pod: Pod, { reason, image }: ImagePullFailure): Pod
   const secrets = needsLogin ? (pod.spec?.imagePullSecrets ?? []) : []
   return {
     type: 'waits',
-    saw: `image ${code(image)} cannot be pulled, because ${pullCauses[reason]}`,
+    saw: prose`image ${code(image)} cannot be pulled, because ${pullCauses[reason]}`,
     action: 'keeps trying to pull the image, and waits longer each time (ImagePullBackOff)',
     awaits: secrets.flatMap(({ name }) => (name ? [keyIn(pod, 'Secret', name)] : [])),
     isFault: true,
@@ -167,18 +175,18 @@ export function pullDecision(pod: Pod, { reason, image }: ImagePullFailure): Pod
 export function imageDecision({ image }: Container, reason: string): PodDecision | undefined {
   const action = `cannot start the container (${reason})`
   if (reason === 'InvalidImageName')
-    return { type: 'waits', saw: `${code(image)} is not a valid image name`, action, isFault: true }
+    return { type: 'waits', saw: prose`${code(image)} is not a valid image name`, action, isFault: true }
   if (reason !== 'ErrImageNeverPull') return undefined
   return {
     type: 'waits',
-    saw: `image ${code(image)} is not on the node, and ${code('imagePullPolicy')} is Never`,
+    saw: prose`image ${code(image)} is not on the node, and ${code('imagePullPolicy')} is Never`,
     action,
     isFault: true,
   }
 }
 
-const probeText = (type: string, { name }: Container, failure: ProbeFailure): string =>
-  `the ${type} probe of container ${code(name)} ${probeResultText(failure)}`
+const probeText = (type: string, { name }: Container, failure: ProbeFailure): Prose =>
+  prose`the ${type} probe of container ${code(name)} ${probeResultText(failure)}`
 
 export const killDecision = (
   type: 'liveness' | 'startup',
@@ -187,8 +195,8 @@ export const killDecision = (
   threshold: number,
 ): PodDecision => ({
   type: 'acts',
-  saw: `${probeText(type, container, failure)}, ${threshold > 1 ? `${threshold} times in a row` : 'once'} (its ${code('failureThreshold')})`,
-  action: `treats container ${code(container.name)} as ${type === 'liveness' ? 'stuck' : 'unable to start'}`,
+  saw: prose`${probeText(type, container, failure)}, ${threshold > 1 ? `${threshold} times in a row` : 'once'} (its ${code('failureThreshold')})`,
+  action: prose`treats container ${code(container.name)} as ${type === 'liveness' ? 'stuck' : 'unable to start'}`,
   values: {
     type: 'probe-kills',
     probe: type,
@@ -202,7 +210,7 @@ export const killDecision = (
 export const unreadyDecision = (container: Container, { reason, status }: ProbeFailure): PodDecision => ({
   type: 'waits',
   saw: probeText('readiness', container, { reason, status }),
-  action: `leaves container ${code(container.name)} running, but does not report the pod as Ready`,
+  action: prose`leaves container ${code(container.name)} running, but does not report the pod as Ready`,
   values: { type: 'readiness-failed', container: container.name, failure: { reason, status } },
   // The other results are also those of a program that is still starting.
   isFault: status === 404 || reason === 'not-tls' || reason === 'unknown-port' || reason === 'no-executable',

@@ -2,7 +2,7 @@ import type { Pod, Volume } from '../../../api/generated/types.ts'
 import { variableSources, volumeSources } from '../events/failure-decisions.ts'
 import type { PodDecision } from '../events/events.ts'
 import { newestContainer } from '../pleg/pod-runtime.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 import type { PodDependencies } from './pod-dependencies.ts'
 
 /**
@@ -34,9 +34,9 @@ export function recordDataChanges(
       for (const name of volumeSources(volume, kind))
         record(name, since, {
           type: 'acts',
-          saw: `${kind} ${code(name)} has changed`,
+          saw: prose`${kind} ${code(name)} has changed`,
           label: isPinned ? 'keeps its old file' : 'has the new files',
-          action: `rewrites the files of volume ${code(volume.name)} in Pod ${code(podName)}, ${isPinned ? 'but a `subPath` mount keeps the old file' : 'without a restart'}`,
+          action: prose`rewrites the files of volume ${code(volume.name)} in Pod ${code(podName)}, ${isPinned ? 'but a `subPath` mount keeps the old file' : 'without a restart'}`,
         })
     }
     for (const container of containers) {
@@ -45,9 +45,9 @@ export function recordDataChanges(
       for (const name of variableSources(container, kind))
         record(name, Math.max(since, status.createdAt), {
           type: 'keeps',
-          saw: `${kind} ${code(name)} has changed, but environment variables are set only when a container starts`,
+          saw: prose`${kind} ${code(name)} has changed, but environment variables are set only when a container starts`,
           label: 'keeps its old variables',
-          action: `leaves container ${code(container.name)} of Pod ${code(podName)} running with the old values`,
+          action: prose`leaves container ${code(container.name)} of Pod ${code(podName)} running with the old values`,
         })
     }
   }

@@ -5,7 +5,7 @@ import { quantityValue } from '../../../api/machinery/quantity.ts'
 import { formatTime } from '../../../api/machinery/time.ts'
 import type { Clock } from '../../../kernel/clock.ts'
 import type { KubeletEvents } from '../events/events.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 
 const resizeConditions: ReadonlySet<string> = new Set([
   'Resizing',
@@ -73,7 +73,7 @@ export class VolumeExpansion {
     this.#events.claim(claim, 'Normal', 'FileSystemResizeSuccessful', message)
     this.#events.decided(claim, {
       type: 'acts',
-      saw: `the volume of claim ${code(claim.metadata.name)} has grown`,
+      saw: prose`the volume of claim ${code(claim.metadata.name)} has grown`,
       action: `expands the file system to ${size}, without restarting the pod`,
     })
     const conditions = (claim.status?.conditions ?? []).filter(({ type }) => !resizeConditions.has(type))

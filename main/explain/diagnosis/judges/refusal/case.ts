@@ -3,6 +3,7 @@ import type { Suspect } from '../../../../../preload/contract/finding.ts'
 import type { Refusal, RefusalReason } from '../../../../api/machinery/refusal.ts'
 import type { Container, PodSpec, Volume, VolumeMount } from '../../../../api/generated/types.ts'
 import { volumeSourceOf } from '../../../../api/machinery/pod.ts'
+import { prose, type Prose } from '../../../../text/marked-text.ts'
 import type { FieldPath } from '../../../objects/field-path.ts'
 import { code } from '../../diagnosis.ts'
 import { withoutValue } from '../../rules/advice.ts'
@@ -17,7 +18,7 @@ export interface Mounted {
   readonly mount: VolumeMount
   readonly volume: Volume
   /** Such as "ConfigMap `site`". */
-  readonly title: string
+  readonly title: Prose
   /** The kubelet writes its files, and no container can. */
   readonly isProjected: boolean
   readonly mountField: (name?: string) => Suspect
@@ -36,10 +37,10 @@ export type SpecPatch = { readonly [K in keyof PodSpec]?: unknown }
 export interface Ruling {
   readonly title: string
   /** Whole sentences. */
-  readonly why: string
+  readonly why: Prose
   /** Empty if no field is known to be at fault. */
   readonly suspects: readonly Suspect[]
-  readonly advice: string
+  readonly advice: Prose
   /** Set if the suspects are only likely: what was ruled out. */
   readonly checked?: readonly string[]
   /** What the advice changes, if that is not the first suspect. `image` if no edit of an object can follow it. */
@@ -48,9 +49,9 @@ export interface Ruling {
   readonly patch?: SpecPatch | undefined
 }
 
-export function volumeTitle(volume: Volume): string {
+export function volumeTitle(volume: Volume): Prose {
   const { type, name, isUnnamed } = volumeSourceOf(volume)
-  return `${isUnnamed && !volume.emptyDir ? 'volume' : type} ${code(name)}`
+  return prose`${isUnnamed && !volume.emptyDir ? 'volume' : type} ${code(name)}`
 }
 
 export function mountedAt(subject: PodContainer, mountPath: string | undefined): Mounted | undefined {
@@ -70,8 +71,8 @@ export function mountedAt(subject: PodContainer, mountPath: string | undefined):
   }
 }
 
-export const containerTitle = ({ path, spec }: PodContainer): string =>
-  `${path[1] === 'initContainers' ? 'init container' : 'container'} ${code(spec.name)}`
+export const containerTitle = ({ path, spec }: PodContainer): Prose =>
+  prose`${path[1] === 'initContainers' ? 'init container' : 'container'} ${code(spec.name)}`
 
 export function containerPatch({ path, spec }: PodContainer, fields: { [K in keyof Container]?: unknown }): SpecPatch {
   return { [path[1]!]: [{ name: spec.name, ...fields }] }

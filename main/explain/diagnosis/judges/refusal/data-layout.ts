@@ -1,3 +1,4 @@
+import { prose } from '../../../../text/marked-text.ts'
 import { code } from '../../diagnosis.ts'
 import { containerField } from '../../rules/container-subject.ts'
 import { containerPatch, mountsField, type Case, type ReasonOf, type Ruling } from './case.ts'
@@ -5,13 +6,13 @@ import { containerPatch, mountsField, type Case, type ReasonOf, type Ruling } fr
 /** Rules on a PostgreSQL whose data or volume is where earlier versions of its image kept it. */
 export function ruleOnDataLayout({ subject, mounted, path, reason }: Case<ReasonOf<'data-layout'>>): Ruling {
   const image = containerField(subject, ['image'])
-  const moved = `Image ${code(subject.spec.image)} has PostgreSQL 18 or later, which keeps its data in ${code(reason.expected)}.`
+  const moved = prose`Image ${code(subject.spec.image)} has PostgreSQL 18 or later, which keeps its data in ${code(reason.expected)}.`
   if (reason.hasData)
     return {
       title: 'The data is in another directory',
-      why: `${moved} It does not create a new database beside the old one, whose files are still ${mounted ? `on ${mounted.title}` : 'there'}.`,
+      why: prose`${moved} It does not create a new database beside the old one, whose files are still ${mounted ? prose`on ${mounted.title}` : 'there'}.`,
       suspects: [image, ...(mounted ? [mounted.mountField()] : [])],
-      advice: `Use the image tag that created the database. If that was also version 18 or later, set the variable ${code('PGDATA')} to ${code(path)}`,
+      advice: prose`Use the image tag that created the database. If that was also version 18 or later, set the variable ${code('PGDATA')} to ${code(path)}`,
     }
   const volumeMounts = mounted && [
     { mountPath: mounted.mount.mountPath, $patch: 'delete' },
@@ -19,9 +20,9 @@ export function ruleOnDataLayout({ subject, mounted, path, reason }: Case<Reason
   ]
   return {
     title: 'The volume is at the old path',
-    why: `${moved} That directory is outside the volume, so the data would be lost with the container.`,
+    why: prose`${moved} That directory is outside the volume, so the data would be lost with the container.`,
     suspects: [mounted?.mountField() ?? mountsField(subject), image],
-    advice: `Mount the volume at ${code(reason.mountPath)}`,
+    advice: prose`Mount the volume at ${code(reason.mountPath)}`,
     patch: volumeMounts && containerPatch(subject, { volumeMounts }),
   }
 }

@@ -2,6 +2,7 @@
 import type { NextStep, Suspect } from '../../../../../preload/contract/finding.ts'
 import type { Holder, Refusal } from '../../../../api/machinery/refusal.ts'
 import { buildCommand } from '../../../../text/build-command.ts'
+import { prose, type Prose } from '../../../../text/marked-text.ts'
 import { code, kubectl } from '../../diagnosis.ts'
 import { fixStep, withoutValue } from '../../rules/advice.ts'
 import { inputsOf, mountedFiles, occurrences } from '../../rules/container-inputs.ts'
@@ -15,7 +16,7 @@ import { ruleOnCapability, ruleOnMode, ruleOnOwner } from './permissions.ts'
 
 export interface RefusalVerdict extends Pick<Ruling, 'title' | 'why' | 'suspects' | 'advice' | 'checked'> {
   /** Follows the program's name, as in "cannot find `/etc/app.conf`". */
-  readonly what: string
+  readonly what: Prose
   readonly fix: NextStep
 }
 
@@ -27,15 +28,15 @@ function ruleOnInterpreter(refusal: Case<ReasonOf<'interpreter'>>): Ruling {
   if (reason.interpreter !== undefined)
     return {
       title: `It cannot run ${reason.interpreter}`,
-      why: `The script's first line names the interpreter ${code(reason.interpreter)}, but the container does not have that program.`,
+      why: prose`The script's first line names the interpreter ${code(reason.interpreter)}, but the container does not have that program.`,
       suspects: [...source, containerField(subject, ['image'])],
       advice: "Change the script's first line to an interpreter that the image has",
     }
   return {
     title: `${nameOf(path)} has no #! line`,
     why: reason.hasBom
-      ? `The script starts with a byte order mark, but ${code('#!')} must be its first two bytes.`
-      : `The file has no ${code('#!')} line to name its interpreter.`,
+      ? prose`The script starts with a byte order mark, but ${code('#!')} must be its first two bytes.`
+      : prose`The file has no ${code('#!')} line to name its interpreter.`,
     // A script in UTF-16 is binary data, and so none of the container's inputs.
     suspects: !file && mounted?.isProjected ? [withoutValue(mounted.volumeField())] : source,
     advice: reason.hasBom
@@ -44,10 +45,12 @@ function ruleOnInterpreter(refusal: Case<ReasonOf<'interpreter'>>): Ruling {
   }
 }
 
-function holderText({ container, pod, program }: Holder, subject: PodContainer): string {
-  if (pod) return `Pod ${code(pod.name)}`
+function holderText({ container, pod, program }: Holder, subject: PodContainer): Prose {
+  if (pod) return prose`Pod ${code(pod.name)}`
   if (container === undefined) return 'A process on the node'
-  return container === subject.spec.name ? `The container's own ${code(program)}` : `Container ${code(container)}`
+  return container === subject.spec.name
+    ? prose`The container's own ${code(program)}`
+    : prose`Container ${code(container)}`
 }
 
 /** The setting that has the number, or else the image, whose default it is. */
@@ -58,21 +61,21 @@ function portSource(subject: PodContainer, port: number): Suspect {
 
 function ruleOnPort({ subject, reason: { port, holder } }: Case<ReasonOf<'port'>>): Ruling {
   const title = `Port ${port} is taken`
-  const holds = `${holderText(holder, subject)} already listens on that port`
+  const holds = prose`${holderText(holder, subject)} already listens on that port`
   const other = !holder.pod && holder.container !== subject.spec.name && containerNamed(subject, holder.container)
   if (other)
     return {
       title,
-      why: `${holds}, and the containers of a pod share their ports.`,
+      why: prose`${holds}, and the containers of a pod share their ports.`,
       suspects: [subject, other].map((each) => portSource(each, port)),
       advice: 'Give one of the two containers another port',
       edited: containerField(subject, []),
     }
   if (!holder.pod && holder.container !== undefined)
-    return { title, why: `${holds}.`, suspects: [], advice: 'Start only one server on that port' }
+    return { title, why: prose`${holds}.`, suspects: [], advice: 'Start only one server on that port' }
   return {
     title,
-    why: `${holds}, and with ${code('hostNetwork')} the pod shares its node's ports.`,
+    why: prose`${holds}, and with ${code('hostNetwork')} the pod shares its node's ports.`,
     suspects: [podField(subject.object, 'spec.hostNetwork', subject.snapshot)],
     advice: 'Use another port, or turn off `hostNetwork`',
   }
@@ -85,7 +88,7 @@ function ruleOnLock({ subject, mounted, reason }: Case<ReasonOf<'lock'>>): Rulin
     (reason.holder.pod || reason.holder.container !== subject.spec.name)
   return {
     title: 'Another process has the lock',
-    why: `${holderText(reason.holder, subject)} holds the lock${isShared ? `, because both containers use ${mounted.title}` : ''}.`,
+    why: prose`${holderText(reason.holder, subject)} holds the lock${isShared ? prose`, because both containers use ${mounted.title}` : ''}.`,
     suspects: isShared ? [withoutValue(mounted.volumeField())] : [],
     advice: isShared
       ? 'Give each container its own volume, or stop one before the other starts'
@@ -124,35 +127,37 @@ function rule(refusal: Case): Ruling {
 }
 
 /** Says what was refused, as a phrase that follows the program's name. */
-export function refusedText({ reason, path: given = '' }: Refusal): string {
+export function refusedText({ reason, path: given = '' }: Refusal): Prose {
   const path = code(given.replaceAll('\r', '\\r'))
   switch (reason.type) {
     case 'mode':
-      return `cannot ${reason.access === 'execute' && reason.file.isDirectory ? 'reach' : reason.access} ${path}`
+      return prose`cannot ${reason.access === 'execute' && reason.file.isDirectory ? 'reach' : reason.access} ${path}`
     case 'owner':
-      return `cannot ${reason.change === 'entry' ? 'remove' : `change the ${reason.change} of`} ${path}`
+      return prose`cannot ${reason.change === 'entry' ? 'remove' : `change the ${reason.change} of`} ${path}`
     case 'capability':
-      return reason.capability ? `needs the capability ${code(reason.capability)}` : 'works only when it runs as root'
+      return reason.capability
+        ? prose`needs the capability ${code(reason.capability)}`
+        : 'works only when it runs as root'
     case 'read-only':
-      return `cannot ${reason.changesAttributes ? 'change' : 'write'} ${path}`
+      return prose`cannot ${reason.changesAttributes ? 'change' : 'write'} ${path}`
     case 'missing':
-      return `cannot ${reason.isCreation ? 'create' : 'find'} ${path}`
+      return prose`cannot ${reason.isCreation ? 'create' : 'find'} ${path}`
     case 'wrong-type':
       if (reason.isMount)
-        return `cannot mount a ${reason.isDirectory ? 'directory on the file' : 'file on the directory'} ${path}`
-      return `cannot ${reason.isDirectory ? `open ${path} as a file` : `use ${path} as a directory`}`
+        return prose`cannot mount a ${reason.isDirectory ? 'directory on the file' : 'file on the directory'} ${path}`
+      return prose`cannot ${reason.isDirectory ? prose`open ${path} as a file` : prose`use ${path} as a directory`}`
     case 'mount-point':
-      return `cannot replace ${path}`
+      return prose`cannot replace ${path}`
     case 'full':
-      return `cannot write ${path}`
+      return prose`cannot write ${path}`
     case 'interpreter':
-      return `cannot execute ${path}`
+      return prose`cannot execute ${path}`
     case 'port':
-      return `cannot listen on port ${code(reason.port)}`
+      return prose`cannot listen on port ${code(reason.port)}`
     case 'lock':
-      return `cannot lock ${path}`
+      return prose`cannot lock ${path}`
     case 'data-layout':
-      return `does not use the ${reason.hasData ? 'database in' : 'volume at'} ${path}`
+      return prose`does not use the ${reason.hasData ? 'database in' : 'volume at'} ${path}`
   }
 }
 
@@ -181,12 +186,12 @@ function stepOf({ suspects, advice, patch, edited = suspects[0] }: Ruling, subje
   const command = patch && subject.path[1] !== 'ephemeralContainers' && patchCommand(subject, patch)
   const isReplaced = workloadOf(pod, snapshot) === pod
   if (command)
-    return { type: 'repair', purpose: isReplaced ? `${advice}. This command replaces the pod` : advice, command }
-  if (edited === 'image') return kubectl('describe', pod, `${advice}. This command shows which image the pod uses`)
+    return { type: 'repair', purpose: isReplaced ? prose`${advice}. This command replaces the pod` : advice, command }
+  if (edited === 'image') return kubectl('describe', pod, prose`${advice}. This command shows which image the pod uses`)
   if (edited) return fixStep(edited, advice, pod, snapshot)
   const flags = { '-n': pod.metadata.namespace, '-c': subject.spec.name }
   return {
-    purpose: `${advice}. The container's log may say more`,
+    purpose: prose`${advice}. The container's log may say more`,
     command: buildCommand('kubectl logs', [pod.metadata.name], flags),
   }
 }
@@ -197,7 +202,7 @@ export function verdictText(
   { what, why }: Pick<RefusalVerdict, 'what' | 'why'>,
   starter: string,
 ): string {
-  return `${path !== undefined && nameOf(path) === program ? starter : code(program)} ${what}. ${why}`.trim()
+  return prose`${path !== undefined && nameOf(path) === program ? starter : code(program)} ${what}. ${why}`.trim()
 }
 
 /** A file that the pod has nowhere. The client may simply have the wrong path. */

@@ -2,6 +2,7 @@
 import type { PodSpec } from '../../../../api/generated/types.ts'
 import type { Elsewhere } from '../../../../api/machinery/refusal.ts'
 import { isNear } from '../../../../api/machinery/nearest-name.ts'
+import { prose, type Prose } from '../../../../text/marked-text.ts'
 import { code } from '../../diagnosis.ts'
 import { alternativesText, didYouMean, withoutValue } from '../../rules/advice.ts'
 import { commandInputs, mountedFiles, narrowPath, occurrences, volumeFiles } from '../../rules/container-inputs.ts'
@@ -42,10 +43,10 @@ function hidden({ subject, path, reason }: Miss, mounted: Mounted): Ruling {
   // A writable volume is often meant to be there, and may hold data.
   const advice = mounted.isProjected
     ? 'Mount the volume at a path that the image does not use'
-    : `Copy ${code(nameOf(needed))} into the volume, for example with an init container, or mount the volume elsewhere`
+    : prose`Copy ${code(nameOf(needed))} into the volume, for example with an init container, or mount the volume elsewhere`
   return {
     title: `A volume hides ${nameOf(needed)}`,
-    why: `The image has ${reason.isCreation ? code(needed) : 'that path'}, but ${mounted.title} is mounted at ${code(mounted.mount.mountPath)} and hides it.`,
+    why: prose`The image has ${reason.isCreation ? code(needed) : 'that path'}, but ${mounted.title} is mounted at ${code(mounted.mount.mountPath)} and hides it.`,
     suspects: [mounted.mountField(), mounted.mountField('subPath')],
     ...((mounted.isProjected && singleFiles(subject, mounted)) || { advice }),
   }
@@ -63,16 +64,16 @@ function merged(one: SpecPatch, other: SpecPatch): SpecPatch {
 function notShared(miss: Miss, writer: PodContainer, written: string): Ruling {
   const { subject, mounted, path } = miss
   const title = `${writer.spec.name} wrote it outside a volume`
-  const why = `The pod's ${containerTitle(writer)} wrote ${written === path ? 'that file' : code(written)} outside its volumes. Containers share only the files in their volumes.`
+  const why = prose`The pod's ${containerTitle(writer)} wrote ${written === path ? 'that file' : code(written)} outside its volumes. Containers share only the files in their volumes.`
   if (mounted && !mounted.isProjected) {
     const { name, subPath } = mounted.mount
     const mountPath = written.slice(0, written.length - (path.length - (miss.mount?.path ?? path).length))
     const there = mountedAt(writer, writer.spec.volumeMounts?.find((each) => each.name === name)?.mountPath)
     return {
       title,
-      why: there ? `${why} That container mounts ${mounted.title} at ${code(there.mount.mountPath)}.` : why,
+      why: there ? prose`${why} That container mounts ${mounted.title} at ${code(there.mount.mountPath)}.` : why,
       suspects: [there?.mountField() ?? mountsField(writer), mounted.mountField()],
-      advice: `Mount volume ${code(name)} at ${code(mountPath)} in container ${code(writer.spec.name)} too`,
+      advice: prose`Mount volume ${code(name)} at ${code(mountPath)} in container ${code(writer.spec.name)} too`,
       patch: mountPath ? containerPatch(writer, { volumeMounts: [{ name, mountPath, subPath }] }) : undefined,
     }
   }
@@ -83,7 +84,7 @@ function notShared(miss: Miss, writer: PodContainer, written: string): Ruling {
     title,
     why,
     suspects: [mountsField(writer), mountsField(subject)],
-    advice: `Mount the same ${code('emptyDir')} volume at ${code(mountPath)} in both containers`,
+    advice: prose`Mount the same ${code('emptyDir')} volume at ${code(mountPath)} in both containers`,
     patch:
       !mounted && isFree(miss, mountPath)
         ? { ...both, volumes: [{ name: volumeMounts[0]!.name, emptyDir: {} }] }
@@ -102,16 +103,16 @@ function inOtherVolume(miss: Miss, { volume }: Pick<Mounted, 'volume'>, inner: s
     const instead = mounted && mounted.mount.mountPath === mountPath ? mounted : undefined
     return {
       title,
-      why: `The file is in ${volumeTitle(volume)}, ${instead ? `but ${instead.title} is mounted at that path instead` : 'which the container does not mount'}.`,
+      why: prose`The file is in ${volumeTitle(volume)}, ${instead ? prose`but ${instead.title} is mounted at that path instead` : 'which the container does not mount'}.`,
       suspects: [instead?.mountField('name') ?? mountsField(subject), ...(owner ? [owner.mountField('name')] : [])],
-      advice: `Mount volume ${code(volume.name)} ${mountPath ? `at ${code(mountPath)}` : 'in the container'}`,
+      advice: prose`Mount volume ${code(volume.name)} ${mountPath ? prose`at ${code(mountPath)}` : 'in the container'}`,
       patch: isFree(miss, mountPath) ? containerPatch(subject, { volumeMounts: [added] }) : undefined,
     }
   }
   const isOtherPart = own.mount.subPath !== owner?.mount.subPath && owner !== undefined
   return {
     title,
-    why: `The file is in ${own.title}, ${isOtherPart ? 'outside the part that the container mounts' : `which is mounted at ${code(own.mount.mountPath)}`}.`,
+    why: prose`The file is in ${own.title}, ${isOtherPart ? 'outside the part that the container mounts' : prose`which is mounted at ${code(own.mount.mountPath)}`}.`,
     suspects: isOtherPart
       ? [own.mountField('subPath'), owner.mountField('subPath')]
       : [own.mountField(), ...askedAt(miss)],
@@ -140,7 +141,7 @@ function notProjected(miss: Miss, mounted: Mounted): Ruling {
   if (volume[source]?.optional && subject.snapshot.lacks(kind, whole.value ?? '', subject.object.metadata.namespace))
     return {
       title: `The ${kind} does not exist`,
-      why: `${mounted.title} does not exist. The volume is optional, so an empty directory is mounted in its place.`,
+      why: prose`${mounted.title} does not exist. The volume is optional, so an empty directory is mounted in its place.`,
       suspects: [whole],
       advice: `Correct the name in the volume, or create the ${kind}`,
     }
@@ -150,7 +151,7 @@ function notProjected(miss: Miss, mounted: Mounted): Ruling {
   const items = volume[source]?.items && mounted.volumeField(source, 'items')
   const common = {
     title: `The volume has no ${name}`,
-    why: `${mounted.title} is mounted there, but ${items ? `the volume's ${code('items')} list` : 'it'} has no such file.${alternativesText(name, names, 'file')}`,
+    why: prose`${mounted.title} is mounted there, but ${items ? prose`the volume's ${code('items')} list` : 'it'} has no such file.${alternativesText(name, names, 'file')}`,
   }
   if (near) {
     const suspects = items ? [items, ...askedAt(miss)] : [...askedAt(miss), withoutValue(near.suspect())]
@@ -161,7 +162,7 @@ function notProjected(miss: Miss, mounted: Mounted): Ruling {
   return {
     ...common,
     suspects: items ? [items, ...askedAt(miss)] : [...data, ...askedAt(miss), whole],
-    advice: `Add ${code(name)} to the volume, or make the program read another path`,
+    advice: prose`Add ${code(name)} to the volume, or make the program read another path`,
     checked: ['no file in the volume has a similar name'],
   }
 }
@@ -175,7 +176,7 @@ function inSpec(miss: Miss): Ruling | undefined {
   if (near)
     return {
       title: 'The volume is at another path',
-      why: `The container mounts ${near.title} at ${code(near.mount.mountPath)}.`,
+      why: prose`The container mounts ${near.title} at ${code(near.mount.mountPath)}.`,
       suspects: [near.mountField(), ...askedAt(miss)],
       advice: 'Mount the volume where the program looks for the file, or change the path that the program uses',
     }
@@ -188,9 +189,9 @@ function inSpec(miss: Miss): Ruling | undefined {
     if (isNamed)
       return {
         title: 'A volume is not mounted',
-        why: `The container does not mount the pod's volume ${code(volume.name)}.`,
+        why: prose`The container does not mount the pod's volume ${code(volume.name)}.`,
         suspects: [mountsField(subject)],
-        advice: `Mount volume ${code(volume.name)} in the container`,
+        advice: prose`Mount volume ${code(volume.name)} in the container`,
       }
   }
   return undefined
@@ -201,7 +202,7 @@ function noCommand({ subject, path, reason }: Miss): Ruling {
   if (search)
     return {
       title: `Its PATH has no ${path}`,
-      why: `The container sets its own ${code('PATH')}, which replaces the image's. None of the directories in it has the program.`,
+      why: prose`The container sets its own ${code('PATH')}, which replaces the image's. None of the directories in it has the program.`,
       suspects: [search.suspect()],
       advice: "Add the image's directories to `PATH`",
     }
@@ -210,7 +211,7 @@ function noCommand({ subject, path, reason }: Miss): Ruling {
   const hint = /\s/.test(path) ? ' Each argument must be a separate list item.' : ''
   return {
     title: `The image has no ${path}`,
-    why: `The program is not in any directory of the container's ${code('PATH')}.${didYouMean(reason.nearest) || hint}`,
+    why: prose`The program is not in any directory of the container's ${code('PATH')}.${didYouMean(reason.nearest) || hint}`,
     suspects: given ? [given.input.suspect(given.line), image] : [image],
     advice: 'Correct the command, or use an image that has the program',
   }
@@ -222,7 +223,7 @@ export function windowsLineEnds(refusal: Case): Ruling {
   )
   return {
     title: 'The script has Windows line ends',
-    why: `The script${file ? ` in ${file.place}` : ''} has Windows line endings (CRLF), so the last word of each line ends with a carriage return.`,
+    why: prose`The script${file ? prose` in ${file.place}` : ''} has Windows line endings (CRLF), so the last word of each line ends with a carriage return.`,
     suspects: file ? [withoutValue(file.suspect())] : [],
     advice: 'Save the script with Unix line endings (LF)',
   }
@@ -246,20 +247,20 @@ function inDebugContainer({ subject, path, reason }: Miss): Ruling | undefined {
   const holder = spec && reason.elsewhere && runningContainerWith(spec, reason.elsewhere)
   const target = holder ?? (isOfProcess ? spec?.containers[0]?.name : undefined)
   if (!target) return undefined
-  const where = isOfProcess ? '' : `, and look under ${code('/proc/1/root')}`
+  const where = isOfProcess ? '' : prose`, and look under ${code('/proc/1/root')}`
   return {
     title: 'The debug container has no target',
-    why: `Debug container ${code(own.name)} has no target, so it sees only its own processes and files. Run ${code('kubectl debug')} again with ${code(`--target=${target}`)}${where}.`,
+    why: prose`Debug container ${code(own.name)} has no target, so it sees only its own processes and files. Run ${code('kubectl debug')} again with ${code(`--target=${target}`)}${where}.`,
     suspects: [],
-    advice: `Start another debug container with ${code(`--target=${target}`)}`,
+    advice: prose`Start another debug container with ${code(`--target=${target}`)}`,
   }
 }
 
 /** Says where the path is missing. Empty if the refusal itself already says all that is known. */
-function absenceText({ path, reason, mounted }: Miss): string {
-  const missing = reason.isCreation ? `The directory ${code(parentOf(path))}` : 'The file'
-  if (mounted) return `${missing} is not in ${mounted.title}.`
-  return reason.isCreation ? `${missing} does not exist.` : ''
+function absenceText({ path, reason, mounted }: Miss): Prose {
+  const missing = reason.isCreation ? prose`The directory ${code(parentOf(path))}` : 'The file'
+  if (mounted) return prose`${missing} is not in ${mounted.title}.`
+  return reason.isCreation ? prose`${missing} does not exist.` : ''
 }
 
 export function ruleOnMissing(miss: Miss): Ruling {
@@ -270,7 +271,7 @@ export function ruleOnMissing(miss: Miss): Ruling {
   const untargeted = inDebugContainer(miss)
   if (untargeted) return untargeted
   if (reason.link) {
-    const why = `${code(reason.link.path)} is a link to ${code(reason.link.target)}, which does not exist.`
+    const why = prose`${code(reason.link.path)} is a link to ${code(reason.link.target)}, which does not exist.`
     return { title: 'A link leads nowhere', why, suspects: [], advice: 'Create the file that the link points to' }
   }
   const found = (reason.elsewhere && foundElsewhere(miss, reason.elsewhere)) ?? inSpec(miss)

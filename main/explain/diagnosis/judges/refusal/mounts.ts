@@ -1,5 +1,6 @@
 /** Refusals that come from how something is mounted. */
 import { isNear } from '../../../../api/machinery/nearest-name.ts'
+import { prose, type Prose } from '../../../../text/marked-text.ts'
 import { code } from '../../diagnosis.ts'
 import { alternativesText, withoutValue } from '../../rules/advice.ts'
 import { mountedFiles, volumeFiles } from '../../rules/container-inputs.ts'
@@ -27,7 +28,7 @@ function inProjectedVolume(refusal: Case<ReasonOf<'read-only'>>, mounted: Mounte
       : 'Use an init container to copy the files to an `emptyDir` volume, and mount that volume instead'
   return {
     title: 'The volume is read-only',
-    why: `That path is in ${mounted.title}, and this type of volume is always read-only.`,
+    why: prose`That path is in ${mounted.title}, and this type of volume is always read-only.`,
     suspects: [mounted.mountField(), withoutValue(mounted.volumeField()), ...asked],
     ...((!isOwnFile && singleFiles(subject, mounted, true)) || { advice }),
   }
@@ -39,13 +40,13 @@ const namespacedParameters = /^\/proc\/sys\/(?:net\/|fs\/mqueue\/|kernel\/(?:shm
 function kernelParameter({ subject, path }: Case): Ruling {
   const common = {
     title: '/proc/sys is read-only',
-    why: `The container runtime mounts ${code('/proc/sys')} read-only.`,
+    why: prose`The container runtime mounts ${code('/proc/sys')} read-only.`,
   }
   const privileged = containerField(subject, ['securityContext', 'privileged'])
   if (!namespacedParameters.test(path))
     return {
       ...common,
-      why: `${common.why} This kernel parameter applies to the whole node.`,
+      why: prose`${common.why} This kernel parameter applies to the whole node.`,
       suspects: [privileged],
       advice: 'Set the parameter on the node, or in a privileged init container',
     }
@@ -72,7 +73,7 @@ export function ruleOnReadOnly(refusal: Case<ReasonOf<'read-only'>>): Ruling {
       ...(claim?.readOnly && { volumes: [{ name, persistentVolumeClaim: { readOnly: false } }] }),
     }
     const title = 'The volume is mounted read-only'
-    const why = `That path is in ${mounted.title}, which is mounted read-only.`
+    const why = prose`That path is in ${mounted.title}, which is mounted read-only.`
     if (suspects.length > 0) return { title, why, suspects, advice: 'Set `readOnly` to `false` for the volume', patch }
     return { title, why, suspects: [withoutValue(mounted.volumeField())], advice: 'Use a writable volume' }
   }
@@ -80,13 +81,13 @@ export function ruleOnReadOnly(refusal: Case<ReasonOf<'read-only'>>): Ruling {
   if (mount || !subject.spec.securityContext?.readOnlyRootFilesystem)
     return {
       title: `${mount?.path ?? nameOf(path)} is read-only`,
-      why: mount ? `The container runtime mounts ${code(mount.path)} read-only.` : '',
+      why: mount ? prose`The container runtime mounts ${code(mount.path)} read-only.` : '',
       suspects: [],
       advice: 'Make the program write to another path',
     }
   return {
     title: 'The root file system is read-only',
-    why: `The container has ${code('readOnlyRootFilesystem')}, so it can write only to volumes. No volume is mounted at that path.`,
+    why: prose`The container has ${code('readOnlyRootFilesystem')}, so it can write only to volumes. No volume is mounted at that path.`,
     suspects: [containerField(subject, ['securityContext', 'readOnlyRootFilesystem']), mountsField(subject)],
     ...(scratchVolumes(refusal) ?? { advice: 'Mount a volume at the path that the program writes to' }),
   }
@@ -108,15 +109,15 @@ export function omittedKey(subject: PodContainer, mounted: Mounted, key: string)
     if (at >= 0)
       return {
         title,
-        why: `The volume's ${code('items')} list gives ${file.place} the file name ${code(items[at]!.path)}.`,
+        why: prose`The volume's ${code('items')} list gives ${file.place} the file name ${code(items[at]!.path)}.`,
         suspects: [mounted.volumeField(...path, at, 'path')],
-        advice: `Set that item's ${code('path')} to ${code(key)}`,
+        advice: prose`Set that item's ${code('path')} to ${code(key)}`,
       }
     return {
       title,
-      why: `The volume's ${code('items')} list leaves out ${file.place}, and only the listed keys become files.`,
+      why: prose`The volume's ${code('items')} list leaves out ${file.place}, and only the listed keys become files.`,
       suspects: [mounted.volumeField(...path)],
-      advice: `Add the key ${code(key)} to the volume's ${code('items')}`,
+      advice: prose`Add the key ${code(key)} to the volume's ${code('items')}`,
       patch: volume.projected
         ? undefined
         : { volumes: [{ name: volume.name, [type]: { items: [...items, { key, path: key }] } }] },
@@ -138,11 +139,11 @@ export function wrongSubPath({ subject, mounted }: Case): Ruling | undefined {
   const meant = names.find((name) => isNear(name, subPath)) ?? names.find((name) => name === nameOf(mountPath))
   return {
     title: 'The subPath names no file',
-    why: `The mount's ${code('subPath')} is ${code(subPath)}, but ${mounted.title} has no such file. So an empty directory is mounted instead.${alternativesText(subPath, names, 'file')}`,
+    why: prose`The mount's ${code('subPath')} is ${code(subPath)}, but ${mounted.title} has no such file. So an empty directory is mounted instead.${alternativesText(subPath, names, 'file')}`,
     suspects: [mounted.mountField('subPath'), withoutValue(mounted.volumeField())],
     advice: meant
       ? "Correct the mount's `subPath`"
-      : `Correct the mount's ${code('subPath')}, or add ${code(subPath)} to the volume`,
+      : prose`Correct the mount's ${code('subPath')}, or add ${code(subPath)} to the volume`,
     patch: meant ? containerPatch(subject, { volumeMounts: [{ mountPath, subPath: meant }] }) : undefined,
   }
 }
@@ -165,7 +166,7 @@ export function ruleOnWrongType(refusal: Case<ReasonOf<'wrong-type'>>): Ruling {
   const isWhole = reason.isDirectory && given === undefined
   return {
     title,
-    why: `${isWhole ? `All of ${mounted.title}` : `A part of ${mounted.title}`} is mounted there, as a ${reason.isDirectory ? 'directory' : 'file'}.`,
+    why: prose`${isWhole ? prose`All of ${mounted.title}` : prose`A part of ${mounted.title}`} is mounted there, as a ${reason.isDirectory ? 'directory' : 'file'}.`,
     suspects: [mounted.mountField('subPath'), mounted.mountField()],
     advice: isWhole ? 'Use `subPath` to mount a single file' : "Correct the mount's `subPath`",
     patch: isWhole && subPath ? containerPatch(subject, { volumeMounts: [{ mountPath, subPath }] }) : undefined,
@@ -175,7 +176,7 @@ export function ruleOnWrongType(refusal: Case<ReasonOf<'wrong-type'>>): Ruling {
 export function ruleOnMountPoint({ mounted, path }: Case): Ruling {
   return {
     title: `${nameOf(path)} is a mount point`,
-    why: `${mounted ? `That path is the mount point of ${mounted.title}` : 'That path is a mount point'}, so it cannot be removed or replaced.`,
+    why: prose`${mounted ? prose`That path is the mount point of ${mounted.title}` : 'That path is a mount point'}, so it cannot be removed or replaced.`,
     suspects: mounted ? [mounted.mountField()] : [],
     advice: 'Make the program change the contents in place, or work on a copy of the file',
   }
@@ -184,9 +185,9 @@ export function ruleOnMountPoint({ mounted, path }: Case): Ruling {
 export function ruleOnFull({ mounted, mount }: Case): Ruling {
   const title = 'No space is left'
   const { emptyDir, persistentVolumeClaim } = mounted?.volume ?? {}
-  let why = "The node's disk is full."
-  if (mounted) why = `There is no space left in ${mounted.title}.`
-  else if (mount) why = `${code(mount.path)} is full.`
+  let why: Prose = "The node's disk is full."
+  if (mounted) why = prose`There is no space left in ${mounted.title}.`
+  else if (mount) why = prose`${code(mount.path)} is full.`
   if (mounted && emptyDir?.medium === 'Memory' && emptyDir.sizeLimit)
     return {
       title,

@@ -1,5 +1,6 @@
 /** The changes that several rulings offer. */
 import { proseList } from '../../../../api/machinery/prose-list.ts'
+import { prose } from '../../../../text/marked-text.ts'
 import { code } from '../../diagnosis.ts'
 import { volumeFiles } from '../../rules/container-inputs.ts'
 import type { PodContainer } from '../../rules/container-subject.ts'
@@ -16,7 +17,7 @@ export function scratchVolumes({ subject, emptyDirectory, needs, path }: Case): 
   if (!directories) return undefined
   const volumeMounts = directories.map((mountPath) => ({ name: volumeNameFor(subject, mountPath), mountPath }))
   return {
-    advice: `Mount an ${code('emptyDir')} volume at ${proseList(directories.map(code))}`,
+    advice: prose`Mount an ${code('emptyDir')} volume at ${proseList(directories.map(code))}`,
     patch: {
       ...containerPatch(subject, { volumeMounts }),
       volumes: volumeMounts.map(({ name }) => ({ name, emptyDir: {} })),
@@ -31,10 +32,10 @@ export function singleFiles(subject: PodContainer, { mount, volume }: Mounted, o
     return undefined
   const { name, mountPath } = mount
   const files = names.map((subPath) => ({ name, mountPath: `${mountPath.replace(/\/$/, '')}/${subPath}`, subPath }))
-  const only = names.length > 2 ? 'each file separately' : `only ${proseList(names.map(code))}`
+  const only = names.length > 2 ? 'each file separately' : prose`only ${proseList(names.map(code))}`
   if (!onEmptyDir)
     return {
-      advice: `Use ${code('subPath')} to mount ${only}, instead of the whole volume`,
+      advice: prose`Use ${code('subPath')} to mount ${only}, instead of the whole volume`,
       patch: containerPatch(subject, { volumeMounts: [{ mountPath, $patch: 'delete' }, ...files] }),
     }
   const scratch = volumeNameFor(subject, mountPath)
@@ -43,7 +44,7 @@ export function singleFiles(subject: PodContainer, { mount, volume }: Mounted, o
     volumes: [{ name: scratch, emptyDir: {} }],
   }
   return {
-    advice: `Mount an ${code('emptyDir')} volume at ${code(mountPath)}. Inside it, use ${code('subPath')} to mount ${only}`,
+    advice: prose`Mount an ${code('emptyDir')} volume at ${code(mountPath)}. Inside it, use ${code('subPath')} to mount ${only}`,
     patch,
   }
 }

@@ -2,6 +2,7 @@
 import type { Suspect } from '../../../../../preload/contract/finding.ts'
 import type { Ownership } from '../../../../api/machinery/refusal.ts'
 import { proseList } from '../../../../api/machinery/prose-list.ts'
+import { prose, type Prose } from '../../../../text/marked-text.ts'
 import { code } from '../../diagnosis.ts'
 import { withoutValue } from '../../rules/advice.ts'
 import { containerNamed, containerField } from '../../rules/container-subject.ts'
@@ -20,14 +21,14 @@ import { scratchVolumes } from './patches.ts'
 
 const bits = { read: 4, write: 2, execute: 1 } as const
 const octal = (mode: number): string => (mode & 0o7777).toString(8).padStart(4, '0')
-const userText = (uid: number | undefined): string => (uid === 0 ? 'root' : `user ${code(uid)}`)
+const userText = (uid: number | undefined): Prose => (uid === 0 ? 'root' : prose`user ${code(uid)}`)
 
-function ownerText({ path, isDirectory, uid, gid, mode }: Ownership, { mounted, path: refused }: Case): string {
-  const group = gid === uid ? '' : ` and group ${code(gid)}`
+function ownerText({ path, isDirectory, uid, gid, mode }: Ownership, { mounted, path: refused }: Case): Prose {
+  const group = gid === uid ? '' : prose` and group ${code(gid)}`
   const noun = isDirectory ? 'directory' : 'file'
-  const subject = path === refused ? `the ${noun}` : `the ${noun} ${code(path)}`
-  const place = mounted ? ` in ${mounted.title}` : ''
-  return `${subject}${place} belongs to ${userText(uid)}${group} and has mode ${code(octal(mode))}`
+  const subject = path === refused ? `the ${noun}` : prose`the ${noun} ${code(path)}`
+  const place = mounted ? prose` in ${mounted.title}` : ''
+  return prose`${subject}${place} belongs to ${userText(uid)}${group} and has mode ${code(octal(mode))}`
 }
 
 const podSecurity = ({ subject: { object, snapshot } }: Case, name: string): Suspect =>
@@ -42,18 +43,19 @@ function capabilityRuling({ subject, needs, reason }: Case, lacks: string): Ruli
   const kept = drop.filter((name) => !wanted.includes(name.toUpperCase()))
   const isOnlyDropped = named >= 0 && !kept.some((name) => name.toUpperCase() === 'ALL')
   const field = (list: string): Suspect => containerField(subject, ['securityContext', 'capabilities', list])
-  const others = wanted.length > 1 ? ` The program also needs ${proseList(wanted.slice(1).map(code), Infinity)}.` : ''
-  const needed = reason.type === 'capability' ? '' : `Even root needs the capability ${code(lacks)} for that. `
+  const others =
+    wanted.length > 1 ? prose` The program also needs ${proseList(wanted.slice(1).map(code), Infinity)}.` : ''
+  const needed = reason.type === 'capability' ? '' : prose`Even root needs the capability ${code(lacks)} for that. `
   const source =
     dropped < 0
       ? 'A container has that capability only if its `securityContext` adds it.'
-      : `The container's ${code(`drop: [${drop[dropped]}]`)} removes that capability.`
+      : prose`The container's ${code(`drop: [${drop[dropped]}]`)} removes that capability.`
   const capabilities = { add: [...new Set([...add, ...wanted])], ...(kept.length < drop.length && { drop: kept }) }
   return {
     title: `It lacks the capability ${lacks}`,
     why: needed + source + others,
     suspects: dropped < 0 ? [field('add')] : [field('drop'), field('add')],
-    advice: `${isOnlyDropped ? 'Keep' : 'Add'} the ${wanted.length > 1 ? 'capabilities' : 'capability'} ${proseList(wanted.map(code), Infinity)} in the container's ${code('securityContext')}`,
+    advice: prose`${isOnlyDropped ? 'Keep' : 'Add'} the ${wanted.length > 1 ? 'capabilities' : 'capability'} ${proseList(wanted.map(code), Infinity)} in the container's ${code('securityContext')}`,
     patch: containerPatch(subject, { securityContext: { capabilities } }),
   }
 }
@@ -64,7 +66,7 @@ export function ruleOnCapability(refusal: Case<ReasonOf<'capability'>>): Ruling 
   const rule = reason.capability ? ", and only root gets a container's capabilities" : ''
   return {
     title: 'It does not run as root',
-    why: `It runs as ${userText(user?.uid)}${rule}.`,
+    why: prose`It runs as ${userText(user?.uid)}${rule}.`,
     suspects: userFields(subject),
     advice: reason.capability
       ? 'Remove that step from the command, or move it to an init container that has the capability'
@@ -75,7 +77,7 @@ export function ruleOnCapability(refusal: Case<ReasonOf<'capability'>>): Ruling 
 
 function runAsOwner({ subject }: Case, { uid }: Ownership): Pick<Ruling, 'advice' | 'patch'> {
   return {
-    advice: `Run the container as user ${code(uid)}`,
+    advice: prose`Run the container as user ${code(uid)}`,
     patch: containerPatch(subject, { securityContext: { runAsUser: uid } }),
   }
 }
@@ -89,12 +91,12 @@ export function ruleOnOwner(refusal: Case<ReasonOf<'owner'>>): Ruling {
     mode: "Only a file's owner may change its mode",
     entry: "In a directory with the sticky bit, only a file's owner may remove the file",
   }[change]
-  let advice = `Remove ${code(program)} from the command`
-  if (change === 'owner' && mount?.honoursFsGroup) advice += `, and set the pod's ${code('fsGroup')} instead`
+  let advice = prose`Remove ${code(program)} from the command`
+  if (change === 'owner' && mount?.honoursFsGroup) advice += prose`, and set the pod's ${code('fsGroup')} instead`
   else if (file.isDirectory && change === 'mode') advice = 'Make the program use a subdirectory that it creates itself'
   return {
     title: `It does not own ${nameOf(file.path)}`,
-    why: `It runs as ${userText(user?.uid)}, but ${ownerText(file, refusal)}. ${rule}.`,
+    why: prose`It runs as ${userText(user?.uid)}, but ${ownerText(file, refusal)}. ${rule}.`,
     suspects: userFields(subject),
     ...(change !== 'owner' && file.uid !== 0 ? runAsOwner(refusal, file) : { advice }),
   }
@@ -114,18 +116,22 @@ function modeField({ volume, mount, volumeField }: Mounted, { path }: Case): { s
 function notExecutable(refusal: Case<ReasonOf<'mode'>>): Ruling {
   const { subject, mounted, reason } = refusal
   const title = `${nameOf(reason.file.path)} is not executable`
-  const mode = `has mode ${code(octal(reason.file.mode))}, which has no execute permission`
+  const mode = prose`has mode ${code(octal(reason.file.mode))}, which has no execute permission`
   if (!mounted?.isProjected) {
     const writer = containerNamed(subject, reason.file.createdBy)
     return {
       title,
-      why: `The file ${mode}.${writer ? ` The pod's ${containerTitle(writer)} created it.` : ''}`,
+      why: prose`The file ${mode}.${writer ? prose` The pod's ${containerTitle(writer)} created it.` : ''}`,
       suspects: reason.file.isInImage ? [containerField(subject, ['image'])] : [],
-      advice: `Run ${code('chmod +x')} on the file ${reason.file.isInImage ? 'when you build the image' : 'before you execute it'}`,
+      advice: prose`Run ${code('chmod +x')} on the file ${reason.file.isInImage ? 'when you build the image' : 'before you execute it'}`,
       ...(reason.file.isInImage && { edited: 'image' }),
     }
   }
-  return { title, why: `The file comes from ${mounted.title}, and ${mode}.`, ...otherMode(refusal, mounted, 0o555) }
+  return {
+    title,
+    why: prose`The file comes from ${mounted.title}, and ${mode}.`,
+    ...otherMode(refusal, mounted, 0o555),
+  }
 }
 
 function otherMode(refusal: Case, mounted: Mounted, defaultMode: number): Remedy {
@@ -133,7 +139,7 @@ function otherMode(refusal: Case, mounted: Mounted, defaultMode: number): Remedy
   const source = Object.keys(mounted.volume).find((key) => key !== 'name')!
   return {
     suspects: [suspect],
-    advice: `Set the ${isOwn ? "file's mode" : "volume's `defaultMode`"} to ${code(octal(defaultMode))}`,
+    advice: prose`Set the ${isOwn ? "file's mode" : "volume's `defaultMode`"} to ${code(octal(defaultMode))}`,
     patch: isOwn ? undefined : { volumes: [{ name: mounted.volume.name, [source]: { defaultMode } }] },
   }
 }
@@ -144,13 +150,13 @@ function switchedRemedy(refusal: Case<ReasonOf<'mode'>>): Remedy {
   if (mounted?.isProjected) return otherMode(refusal, mounted, reason.access === 'read' ? 0o444 : 0o555)
   const writer = containerNamed(subject, reason.file.createdBy)
   return {
-    also: writer && `The pod's ${containerTitle(writer)} created it.`,
+    also: writer && prose`The pod's ${containerTitle(writer)} created it.`,
     suspects: mounted && !writer ? [withoutValue(mounted.volumeField())] : [],
-    advice: `Change the file's owner or mode so that user ${code(user?.uid)} has access`,
+    advice: prose`Change the file's owner or mode so that user ${code(user?.uid)} has access`,
   }
 }
 
-type Remedy = Pick<Ruling, 'suspects' | 'advice' | 'patch'> & { readonly also?: string }
+type Remedy = Pick<Ruling, 'suspects' | 'advice' | 'patch'> & { readonly also?: Prose }
 
 /** Finds the smallest change that gives access to a file that another user owns. */
 function accessRemedy(refusal: Case<ReasonOf<'mode'>>): Remedy {
@@ -162,9 +168,9 @@ function accessRemedy(refusal: Case<ReasonOf<'mode'>>): Remedy {
   const writer = containerNamed(subject, file.createdBy)
   if (writer && allows(6))
     return {
-      also: `The pod's ${containerTitle(writer)} created it.`,
+      also: prose`The pod's ${containerTitle(writer)} created it.`,
       suspects: [...userFields(writer).slice(-1), ...users],
-      advice: `Run container ${code(writer.spec.name)} as user ${code(user?.uid)} too, or make it set a file mode that gives this user access`,
+      advice: prose`Run container ${code(writer.spec.name)} as user ${code(user?.uid)} too, or make it set a file mode that gives this user access`,
     }
   const fsGroupField = podSecurity(refusal, 'fsGroup')
   if (mounted && mount?.honoursFsGroup && fsGroup === undefined && (access !== 'execute' || file.isDirectory))
@@ -181,7 +187,7 @@ function accessRemedy(refusal: Case<ReasonOf<'mode'>>): Remedy {
     return {
       also: ignored,
       suspects: [groups, ...users, podSecurity(refusal, 'runAsGroup')],
-      advice: `Add group ${code(file.gid)} to the pod's ${code('supplementalGroups')}`,
+      advice: prose`Add group ${code(file.gid)} to the pod's ${code('supplementalGroups')}`,
       patch: { securityContext: { supplementalGroups: [...supplementalGroups, file.gid] } },
     }
   const scratch = !mount && access === 'write' ? scratchVolumes(refusal) : undefined
@@ -196,7 +202,7 @@ function accessRemedy(refusal: Case<ReasonOf<'mode'>>): Remedy {
   return {
     also: ignored,
     suspects: [...users, withoutValue(mounted.volumeField())],
-    advice: `Make user ${code(user?.uid)} the owner of ${mounted.volume.hostPath ? 'the directory on the node' : 'the volume'}, for example with ${code('chown')} in an init container`,
+    advice: prose`Make user ${code(user?.uid)} the owner of ${mounted.volume.hostPath ? 'the directory on the node' : 'the volume'}, for example with ${code('chown')} in an init container`,
   }
 }
 
@@ -210,7 +216,7 @@ export function ruleOnMode(refusal: Case<ReasonOf<'mode'>>): Ruling {
   const written = code(`${field.split('.').at(-1)}: ${value}`)
   return {
     ...ruling,
-    why: `${ruling.why} ${written} is read as a decimal number, not as an octal mode. For mode ${code(`0${value}`)}, write ${code(`0${value}`)} in YAML or ${code(parseInt(value, 8))} in JSON.`,
+    why: prose`${ruling.why} ${written} is read as a decimal number, not as an octal mode. For mode ${code(`0${value}`)}, write ${code(`0${value}`)} in YAML or ${code(parseInt(value, 8))} in JSON.`,
   }
 }
 
@@ -218,16 +224,16 @@ function ruleOnAccess(refusal: Case<ReasonOf<'mode'>>): Ruling {
   const { reason, user, lacks } = refusal
   const { access, file } = reason
   if (access === 'execute' && !file.isDirectory && (file.mode & 0o111) === 0) return notExecutable(refusal)
-  const facts = `It runs as ${userText(user?.uid)}, but ${ownerText(file, refusal)}.`
+  const facts = prose`It runs as ${userText(user?.uid)}, but ${ownerText(file, refusal)}.`
   if (user?.uid === 0 && lacks) {
     const ruling = capabilityRuling(refusal, lacks)
-    return { ...ruling, why: `${facts} ${ruling.why}` }
+    return { ...ruling, why: prose`${facts} ${ruling.why}` }
   }
   const { also, ...remedy } = refusal.hasSwitched ? switchedRemedy(refusal) : accessRemedy(refusal)
   const verb = { read: 'read', write: 'write to', execute: file.isDirectory ? 'enter' : 'execute' }[access]
   return {
     title: `User ${user?.uid} may not ${verb} ${nameOf(file.path) || '/'}`,
-    why: also ? `${facts} ${also}` : facts,
+    why: also ? prose`${facts} ${also}` : facts,
     ...remedy,
   }
 }

@@ -34,6 +34,7 @@ import {
   type Fault,
 } from './fault.ts'
 import { filterResults } from '../../../../api/machinery/scheduler-message.ts'
+import { prose, type Prose } from '../../../../text/marked-text.ts'
 
 /** The reload plugin's longest interval. */
 const reloadedWithinMs = 45_000
@@ -59,7 +60,7 @@ export function workloadFault(context: HealthContext, instance: Instance): Healt
   if (outage) return outage === 'starting' ? outage : { ...outage, ...notRunning, extent: undefined }
   if (pod) {
     const why = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled')?.message
-    const cause = `The pod of ${subjectOf(instance)} has not been scheduled to a node${why ? `: ${code(filterResults(why))}` : '.'}`
+    const cause = prose`The pod of ${subjectOf(instance)} has not been scheduled to a node${why ? prose`: ${code(filterResults(why))}` : '.'}`
     const fault = down(
       'not-scheduled',
       timeOf(pod.metadata.creationTimestamp),
@@ -73,16 +74,16 @@ export function workloadFault(context: HealthContext, instance: Instance): Healt
   }
   const [kind, name] = component === 'dns' ? [deploymentKind, 'coredns'] : [daemonSetKind, 'kube-proxy']
   const workload = objects.get<Deployment>(kind, systemNamespace, name)
-  const title = `${kind.kind} ${code(name)}`
+  const title = prose`${kind.kind} ${code(name)}`
   const check = (verb: string): Fault['next'] =>
     step(`Check the ${kind.kind}`, kubectl(verb, kind.kind.toLowerCase(), name))
   const since = Math.max(stoppedAt(context, instance), context.cluster.lastChangeAt(kind.kind, name) ?? 0)
   const target = systemObject(component === 'dns' ? 'Deployment' : 'DaemonSet', name)
-  const fault = (what: string, field?: string, value?: string): Fault => ({
-    ...down('replicas-missing', since, `${title} ${what}.`, check('get')),
+  const fault = (what: Prose, field?: string, value?: string): Fault => ({
+    ...down('replicas-missing', since, prose`${title} ${what}.`, check('get')),
     suspects: [{ target, field, value }],
   })
-  if (!workload) return fault(`does not exist in namespace ${code(systemNamespace)}`)
+  if (!workload) return fault(prose`does not exist in namespace ${code(systemNamespace)}`)
   if (workload.spec?.replicas === 0) return fault('is scaled to 0 replicas', 'spec.replicas', '0')
   if (node) {
     const object = objects.get(nodeKind, undefined, node.spec.name)
@@ -94,7 +95,7 @@ export function workloadFault(context: HealthContext, instance: Instance): Healt
     )
     if (unmet)
       return fault(
-        `runs pods only on nodes with the label ${code(unmet.join('='))}, and ${code(node.spec.name)} does not have it`,
+        prose`runs pods only on nodes with the label ${code(unmet.join('='))}, and ${code(node.spec.name)} does not have it`,
         'spec.template.spec.nodeSelector',
         unmet.join('='),
       )
@@ -102,7 +103,7 @@ export function workloadFault(context: HealthContext, instance: Instance): Healt
   }
   const refusal = workload.status?.conditions?.find(({ type }) => type === 'ReplicaFailure')?.message
   const why = refusal ?? context.warnings().get(name)
-  const cause = `${title} has not created a pod${why ? `: ${code(why)}` : '.'}`
+  const cause = prose`${title} has not created a pod${why ? prose`: ${code(why)}` : '.'}`
   return (
     (refusal ? undefined : waitsFor(context, 'controllers')) ??
     unlessStarting(context, 30_000, down('pods-refused', since, cause, check('describe')))
@@ -121,11 +122,11 @@ export function dnsFault(context: HealthContext, instance: PlacedInstance): Faul
 
 function serviceFault(context: HealthContext, instance: PlacedInstance): Fault | undefined {
   const service = context.cluster.objects.get<Service>(serviceKind, systemNamespace, 'kube-dns')
-  const fault = (what: string, field?: string, value?: string): Fault => ({
+  const fault = (what: Prose, field?: string, value?: string): Fault => ({
     ...degraded(
       'no-endpoints',
       changedAt(context, 'Service', 'kube-dns'),
-      `No DNS query reaches CoreDNS, because Service ${code('kube-dns')} ${what}.`,
+      prose`No DNS query reaches CoreDNS, because Service ${code('kube-dns')} ${what}.`,
       step('Check the Service', kubectl('describe', 'service', 'kube-dns')),
     ),
     suspects: [{ target: systemObject('Service', 'kube-dns'), field, value }],
@@ -136,7 +137,7 @@ function serviceFault(context: HealthContext, instance: PlacedInstance): Fault |
   )
   if (unmet)
     return fault(
-      `selects ${code(unmet.join('='))}, a label that the CoreDNS pods do not have`,
+      prose`selects ${code(unmet.join('='))}, a label that the CoreDNS pods do not have`,
       'spec.selector',
       unmet.join('='),
     )
@@ -148,7 +149,7 @@ function serviceFault(context: HealthContext, instance: PlacedInstance): Fault |
   const ports = stack?.listening().flatMap(({ protocol, port }) => (protocol === 'udp' ? port : [])) ?? []
   if (!ports[0] || ports.includes(Number(number))) return undefined
   const mismatch = fault(
-    `targets port ${code(target)} while CoreDNS listens on port ${code(ports[0])}`,
+    prose`targets port ${code(target)} while CoreDNS listens on port ${code(ports[0])}`,
     `spec.ports[${index}].targetPort`,
     String(target),
   )
@@ -156,7 +157,7 @@ function serviceFault(context: HealthContext, instance: PlacedInstance): Fault |
     Number(number) === 53 ? corefileLine(context, instance, (words) => !!words[0]?.endsWith(`:${ports[0]}`)) : undefined
   return blamed(
     mismatch,
-    header && { headline: `${header.says}.`, suspects: [header.suspect, ...(mismatch.suspects ?? [])] },
+    header && { headline: prose`${header.says}.`, suspects: [header.suspect, ...(mismatch.suspects ?? [])] },
   )
 }
 
@@ -194,9 +195,9 @@ function corefileFault(context: HealthContext, instance: PlacedInstance): Fault 
   const reloads = plugins.some(({ name }) => name === 'reload')
   if (container.startedAt < changed && (!reloads || now - changed < reloadedWithinMs)) return undefined
   const since = Math.max(container.startedAt, changed)
-  const fault = (cause: string): Fault =>
+  const fault = (cause: Prose): Fault =>
     degraded('wrong-setting', since, cause, step('Read the Corefile', kubectl('describe', 'configmap', 'coredns')))
-  const wanted = `, but pods look up Services in the domain ${code(cluster.clusterDomain)}.`
+  const wanted = prose`, but pods look up Services in the domain ${code(cluster.clusterDomain)}.`
   if (zones.some(serves)) {
     const headers = (words: string[]): boolean => words.at(-1) === '{' && !!words[0]?.includes(':')
     const isOnly = corefileOf(context, instance)?.text?.match(/^[^\s#].*\{\s*$/gm)?.length === 1
@@ -206,11 +207,11 @@ function corefileFault(context: HealthContext, instance: PlacedInstance): Fault 
         .slice(0, -1)
         .some((key) => /^(?:dns:\/\/)?\.?(?::\d+)?,?$/.test(key) || serves(key.replace(/^dns:\/\/|:\d+,?$/g, '')))
     const header = isOnly ? corefileLine(context, instance, isOther) : undefined
-    return header && { ...fault(`${header.says}${wanted}`), suspects: [header.suspect] }
+    return header && { ...fault(prose`${header.says}${wanted}`), suspects: [header.suspect] }
   }
   const line = corefileLine(context, instance, ([name]) => name === 'kubernetes')
-  if (line) return { ...fault(`${line.says}${wanted}`), suspects: [line.suspect] }
+  if (line) return { ...fault(prose`${line.says}${wanted}`), suspects: [line.suspect] }
   const source = corefileOf(context, instance)
-  const cause = `${source ? titleOf(source) : 'The Corefile'} has no ${code('kubernetes')} plugin, so CoreDNS cannot resolve the names of Services.`
+  const cause = prose`${source ? titleOf(source) : 'The Corefile'} has no ${code('kubernetes')} plugin, so CoreDNS cannot resolve the names of Services.`
   return { ...fault(cause), suspects: source && [wholeFile(source)] }
 }

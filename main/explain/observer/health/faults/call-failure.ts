@@ -12,6 +12,7 @@ import { mountedFile, settingsOf } from '../facts/settings.ts'
 import { checkFlags, code, repair, step, subjectOf, type HealthContext } from './fault.ts'
 import type { FailureCause } from '../../../../kernel/failure-cause.ts'
 import type { CertificateSigningRequest } from '../../../../api/generated/types.ts'
+import { prose, type Prose } from '../../../../text/marked-text.ts'
 
 /** For each kind of server, the settings that name its port and the certificates on both sides. */
 const serverKinds = {
@@ -114,8 +115,8 @@ export function explainFailure(context: HealthContext, call: FailedCall): LinkFa
   return finding && { ...labelled(finding[0]), cause: finding[1], next: finding[2], error: message, since }
 }
 
-const clientName = ({ client, from }: FailedCall): string =>
-  client ? subjectOf(client) : `${code('kubectl')} on ${code(from.spec.name)}`
+const clientName = ({ client, from }: FailedCall): Prose =>
+  client ? subjectOf(client) : prose`${code('kubectl')} on ${code(from.spec.name)}`
 const listPorts = (node: ObservedNode): LinkFailure['next'] =>
   step('List the node’s open ports', onNode(node, 'ss', '-ltn'))
 
@@ -139,7 +140,7 @@ function rightsFinding(call: FailedCall): Explained | undefined {
     : onNode(call.from, 'kubectl', 'auth', 'whoami')
   return [
     'forbidden',
-    `${clientName(call)} authenticates as ${code(user)}, and that user is not allowed to ${verb} ${target}.`,
+    prose`${clientName(call)} authenticates as ${code(user)}, and that user is not allowed to ${verb} ${target}.`,
     step(call.client ? 'List that user’s permissions' : 'Show the user and its groups', command),
   ]
 }
@@ -148,7 +149,7 @@ function kubeconfigFinding(call: FailedCall): Explained | undefined {
   if (call.client || call.to.port !== 8080) return undefined
   return [
     'no-kubeconfig',
-    `${clientName(call)} calls ${code('localhost:8080')}. It uses that default address when no kubeconfig names a server.`,
+    prose`${clientName(call)} calls ${code('localhost:8080')}. It uses that default address when no kubeconfig names a server.`,
     step('Show kubectl’s configuration', onNode(call.from, 'kubectl', 'config', 'view')),
   ]
 }
@@ -167,11 +168,11 @@ function portFinding(
   const ports = value?.match(/\d+(?=\/?(,|$))/g)?.map(Number) ?? [usual]
   const open = server.node.machine.stack.listening().filter(({ port }) => ports.includes(port))
   const gap = listenerGap(open, { protocol: 'tcp', ...call.to })
-  const calls = `${clientName(call)} calls ${code(hostPort(call.to))}, but ${title} listens`
+  const calls = prose`${clientName(call)} calls ${code(hostPort(call.to))}, but ${title} listens`
   if (gap?.type === 'other-ports' && !ports.includes(call.to.port))
-    return ['wrong-port', `${calls} on port ${code(open[0]?.port ?? usual)}.`, listPorts(server.node)]
+    return ['wrong-port', prose`${calls} on port ${code(open[0]?.port ?? usual)}.`, listPorts(server.node)]
   if (gap?.type !== 'other-address' || call.cause?.reason !== 'refused') return undefined
-  return ['wrong-address', `${calls} only on ${code(gap.address)}.`, listPorts(server.node)]
+  return ['wrong-address', prose`${calls} only on ${code(gap.address)}.`, listPorts(server.node)]
 }
 
 /** Without the current time, which would change the sentence at every attempt. */
@@ -200,19 +201,19 @@ function servingFinding(context: HealthContext, call: FailedCall, server: Placed
   const who = clientName(call)
   const flags = checkFlags(server, 'cert')
   if (cause?.reason === 'tls-required')
-    return ['tls-required', `${who} uses ${code('http')}, but ${title} expects TLS.`, flags]
+    return ['tls-required', prose`${who} uses ${code('http')}, but ${title} expects TLS.`, flags]
   if (cause?.reason === 'no-tls')
-    return ['no-tls', `${who} uses ${code('https')}, but ${title} does not answer with TLS.`, flags]
+    return ['no-tls', prose`${who} uses ${code('https')}, but ${title} does not answer with TLS.`, flags]
   if (cause?.reason === 'no-server-certificate') {
     const request = call.kind === 'kubelet' ? pendingServingRequest(context, server) : undefined
-    const opening = `${who} cannot set up TLS, because ${title} has no serving certificate.`
+    const opening = prose`${who} cannot set up TLS, because ${title} has no serving certificate.`
     if (!request) return ['no-certificate', opening, flags]
     const approve = repair('Approve the certificate signing request', {
       words: ['kubectl', 'certificate', 'approve', request],
     })
     return [
       'no-certificate',
-      `${opening} Its certificate signing request ${code(request)} is waiting for approval.`,
+      prose`${opening} Its certificate signing request ${code(request)} is waiting for approval.`,
       approve,
     ]
   }
@@ -229,23 +230,24 @@ function servingFinding(context: HealthContext, call: FailedCall, server: Placed
   if (cause.problem === 'unknown-authority') {
     const issuer = certificate?.details?.issuer
     const own = certificateOf(context, client, trusted)?.details?.commonName
-    const trustedCa = own === issuer ? 'another CA of the same name' : `the CA ${code(own ?? '')}`
-    const instead = own ? ` It trusts ${trustedCa} instead.` : ''
+    const trustedCa = own === issuer ? 'another CA of the same name' : prose`the CA ${code(own ?? '')}`
+    const instead = own ? prose` It trusts ${trustedCa} instead.` : ''
     return [
       'unknown-authority',
-      `${who} does not trust the CA${issuer ? ` ${code(issuer)}` : ''} that signed ${title}’s certificate.${instead}`,
+      prose`${who} does not trust the CA${issuer ? prose` ${code(issuer)}` : ''} that signed ${title}’s certificate.${instead}`,
       next,
     ]
   }
   if (cause.problem === 'name') {
     const names = certificate?.details?.alternativeNames.join(', ')
     const has = names
-      ? `is valid only for ${code(names)}`
+      ? prose`is valid only for ${code(names)}`
       : 'does not list that name among its subject alternative names'
-    return ['missing-name', `${who} calls ${code(cause.name)}, but ${title}’s certificate ${has}.`, next]
+    return ['missing-name', prose`${who} calls ${code(cause.name)}, but ${title}’s certificate ${has}.`, next]
   }
-  if (cause.problem === 'expired') return ['expired', `${who} rejects ${title}’s certificate, which has expired.`, next]
-  return ['bad-certificate', `${who} rejects ${title}’s certificate: ${code(trustText(cause))}`, next]
+  if (cause.problem === 'expired')
+    return ['expired', prose`${who} rejects ${title}’s certificate, which has expired.`, next]
+  return ['bad-certificate', prose`${who} rejects ${title}’s certificate: ${code(trustText(cause))}`, next]
 }
 
 /** Explains a server that rejects the client. */
@@ -262,20 +264,24 @@ function credentialFinding(context: HealthContext, call: FailedCall, server: Pla
     if (flaw === 'unknown-authority')
       return [
         'unknown-authority',
-        `${who} presents a certificate from ${code(details!.issuer)}, a CA that ${title} does not trust.`,
+        prose`${who} presents a certificate from ${code(details!.issuer)}, a CA that ${title} does not trust.`,
         next,
       ]
-    return [flaw === 'expired' ? 'expired' : 'bad-certificate', `The client certificate of ${who} ${problem}.`, next]
+    return [
+      flaw === 'expired' ? 'expired' : 'bad-certificate',
+      prose`The client certificate of ${who} ${problem}.`,
+      next,
+    ]
   }
   if (certificate && !certificateOf(context, server, ...clientCas))
     return [
       'unknown-authority',
-      `${who} presents a certificate, but ${title} cannot verify it, because ${code(clientCas[0])} is not set.`,
+      prose`${who} presents a certificate, but ${title} cannot verify it, because ${code(clientCas[0])} is not set.`,
       flags,
     ]
   return presentsNone || (!certificate && call.kind !== 'api-server')
-    ? ['no-identity', `${who} presents no credentials that ${title} can use.`, flags]
-    : ['unauthenticated', `${who} presents credentials that ${title} does not accept.`, flags]
+    ? ['no-identity', prose`${who} presents no credentials that ${title} can use.`, flags]
+    : ['unauthenticated', prose`${who} presents credentials that ${title} does not accept.`, flags]
 }
 
 function dialFinding(
@@ -288,28 +294,28 @@ function dialFinding(
   if (cause?.reason === 'unknown-host')
     return [
       'unknown-host',
-      `${clientName(call)} cannot resolve the name ${code(cause.host)}.`,
+      prose`${clientName(call)} cannot resolve the name ${code(cause.host)}.`,
       step('Read the node’s hosts file', onNode(from, 'cat', '/etc/hosts')),
     ]
   if (!cause || !['refused', 'timeout', 'unreachable'].includes(cause.reason)) return undefined
-  const calls = `${clientName(call)} calls ${code(hostPort(to))}`
+  const calls = prose`${clientName(call)} calls ${code(hostPort(to))}`
   const elsewhere = server ? undefined : instances[kind].find(runningProcess)?.node
   if (elsewhere)
     return [
       'wrong-address',
-      `${calls}, but ${title} runs on ${code(elsewhere.spec.name)}, at ${code(elsewhere.spec.address)}.`,
+      prose`${calls}, but ${title} runs on ${code(elsewhere.spec.name)}, at ${code(elsewhere.spec.address)}.`,
       listPorts(elsewhere),
     ]
   if (cause.reason !== 'refused')
     return [
       'no-answer',
-      `${calls}, which does not answer.`,
+      prose`${calls}, which does not answer.`,
       step('Test the connection', onNode(from, 'ping', '-c', '1', '-W', '2', to.address)),
     ]
   if (server && runningProcess(server)) return undefined
   return [
     'no-server',
-    `${calls}, but ${title} ${server ? 'is not running' : 'has not been started'}.`,
+    prose`${calls}, but ${title} ${server ? 'is not running' : 'has not been started'}.`,
     listPorts(server?.node ?? from),
   ]
 }

@@ -1,6 +1,7 @@
 /** What to edit when a component cannot use an API server that works. */
 import type { FailingCall } from '../../../../api/client/failing-calls.ts'
 import { nearestName } from '../../../../api/machinery/nearest-name.ts'
+import { prose, type Prose } from '../../../../text/marked-text.ts'
 import { readFile } from '../facts/files.ts'
 import { isField } from '../facts/file-fields.ts'
 import { apiIdentityOf, kubeconfigOf } from '../facts/identity.ts'
@@ -25,19 +26,19 @@ export function blameOtherFile(
   const paths = flagsOf(instance).filter(({ name }) => name === flag)
   const texts = paths.map(({ value }) => mountedFile(context.cluster, instance, value).text ?? '')
   if (texts.join().includes(readFile(instance.node, wanted)?.trim() ?? '')) return undefined
-  return blameOn(flagPlace(context, instance, flag), `, but that flag must point to ${code(wanted)}.`, wanted)
+  return blameOn(flagPlace(context, instance, flag), prose`, but that flag must point to ${code(wanted)}.`, wanted)
 }
 
 function inKubeconfig(
   { cluster }: HealthContext,
   instance: PlacedInstance,
-  why: string,
+  why: Prose,
   ...fields: string[]
 ): Blame | undefined {
   const source = sourcesOf(cluster, instance).find(({ role }) => role === 'kubeconfig')
   if (!source) return undefined
   const [place] = placesIn(source, (field) => fields.some((name) => isField(field, name)))
-  const lacks = `${titleOf(source)} has no ${code(fields[0] ?? '')}.`
+  const lacks = prose`${titleOf(source)} has no ${code(fields[0] ?? '')}.`
   return blameOn(place, why) ?? { headline: lacks, suspects: [wholeFile(source)] }
 }
 
@@ -71,9 +72,9 @@ export function blameConnection(
     )
   const config = sourcesOf(context.cluster, instance).find(({ role }) => role === 'config')
   if (instance.component === 'kube-proxy' && config && !kubeconfigPathOf(context.cluster, instance)) {
-    const lacks = `${titleOf(config)} has no ${code('clientConnection.kubeconfig')}`
+    const lacks = prose`${titleOf(config)} has no ${code('clientConnection.kubeconfig')}`
     return {
-      headline: `${lacks}, so kube-proxy calls the API server through a Service. That Service works only after kube-proxy has set up its rules.`,
+      headline: prose`${lacks}, so kube-proxy calls the API server through a Service. That Service works only after kube-proxy has set up its rules.`,
       suspects: [wholeFile(config)],
     }
   }
@@ -83,7 +84,7 @@ export function blameConnection(
   const urls = context.instances['api-server'].filter(isPlaced).flatMap(urlsOf)
   const isRight = [...urls, context.cluster.apiUrl].some((url) => url === dialed)
   if (isRight || (cause.reason === 'untrusted' && cause.problem !== 'name')) return undefined
-  return inKubeconfig(context, instance, `, but the API server is at ${code(address)}.`, 'cluster.server')
+  return inKubeconfig(context, instance, prose`, but the API server is at ${code(address)}.`, 'cluster.server')
 }
 
 /** Finds the setting that keeps the API server from authenticating the client. */
@@ -93,7 +94,12 @@ export function blameCredentials(context: HealthContext, instance: PlacedInstanc
     const source = sourcesOf(context.cluster, instance).find(({ role }) => role === 'kubeconfig')
     const users = source ? placesIn(source, (field) => isField(field, 'users.name')).map(({ value }) => value) : []
     const advice = suggestion(nearestName(config.names?.user ?? '', users))
-    return inKubeconfig(context, instance, `, but the file has no credentials for that user.${advice}`, 'context.user')
+    return inKubeconfig(
+      context,
+      instance,
+      prose`, but the file has no credentials for that user.${advice}`,
+      'context.user',
+    )
   }
   if (
     config &&
@@ -108,7 +114,7 @@ export function blameCredentials(context: HealthContext, instance: PlacedInstanc
   if (!server || !(token ?? instance.component === 'controllers')) return undefined
   const issuers = flagsOf(server).flatMap(({ name, value }) => (name === '--service-account-issuer' ? value : []))
   if (token && !issuers.includes(token.issuer)) {
-    const why = `, but the pods’ tokens were issued by ${code(token.issuer)}.`
+    const why = prose`, but the pods’ tokens were issued by ${code(token.issuer)}.`
     return blameOn(flagPlace(context, server, '--service-account-issuer'), why, token.issuer)
   }
   return (
@@ -125,7 +131,7 @@ export function blameAuthorizer(context: HealthContext, instance: PlacedInstance
   if (server && modes && !modes.includes(needed))
     return blameOn(
       findSetting(context, server, '--authorization-mode'),
-      `, but the component gets its permissions from the ${code(needed)} authorizer, which is not in that list.`,
+      prose`, but the component gets its permissions from the ${code(needed)} authorizer, which is not in that list.`,
     )
   const own = { controllers: 'system:kube-controller-manager', scheduler: 'system:kube-scheduler' }
   const usual =
@@ -133,7 +139,7 @@ export function blameAuthorizer(context: HealthContext, instance: PlacedInstance
   if (usual && user !== usual && Object.values(own).includes(user))
     return blameOn(
       findSetting(context, instance, '--kubeconfig'),
-      `, so the component authenticates as another component, ${code(user)}.`,
+      prose`, so the component authenticates as another component, ${code(user)}.`,
     )
   const flag = '--use-service-account-credentials'
   if (instance.component === 'controllers' && user === usual && valueOf(flagsOf(instance), flag) !== 'true')
@@ -144,6 +150,6 @@ export function blameAuthorizer(context: HealthContext, instance: PlacedInstance
     )
   const name = instance.component === 'kubelet' ? findSetting(context, instance, '--hostname-override') : undefined
   return name && needed === 'Node' && user !== `system:node:${name.value}`
-    ? blameOn(name, `, but the kubelet’s certificate is for ${code(user)}.`)
+    ? blameOn(name, prose`, but the kubelet’s certificate is for ${code(user)}.`)
     : undefined
 }

@@ -14,6 +14,7 @@ import {
   parseCniPlugins,
 } from '../../../../node/runtime/cni-configuration.ts'
 import { readLocalNetwork } from '../../../../node/runtime/cni-host-local.ts'
+import { prose, type Prose } from '../../../../text/marked-text.ts'
 import { timeOf } from '../facts/cluster.ts'
 import { onNode } from '../facts/commands.ts'
 import { findFile, namesIn, readFile } from '../facts/files.ts'
@@ -24,7 +25,7 @@ import { findSetting, placesIn, suggestion, titleOf } from './places.ts'
 
 interface Flaw {
   /** Completes a sentence about the file. */
-  readonly why: string
+  readonly why: Prose
   /** The value in the file that is at fault. */
   readonly value?: string | undefined
   /** A plugin that the node lacks, although its name is right. */
@@ -87,20 +88,25 @@ function flawIn(context: HealthContext, instance: PlacedInstance, name: string, 
     if (stray && cidrs.length > 0)
       return {
         value: stray.subnet,
-        why: `, but the node’s pod CIDR is ${code(cidrs.join(', '))}. So other nodes have no route to this node’s pods.`,
+        why: prose`, but the node’s pod CIDR is ${code(cidrs.join(', '))}. So other nodes have no route to this node’s pods.`,
       }
     if (!isGateway)
-      return { why: ` does not set ${code('isGateway')} to ${code('true')}, so its pods have no gateway.` }
+      return { why: prose` does not set ${code('isGateway')} to ${code('true')}, so its pods have no gateway.` }
     const hasDefault = routes.some((route) => route.endsWith('/0'))
     return hasDefault ? undefined : { why: ' gives its pods no default route.' }
   } catch (error) {
     const { message } = error as Error
     const [, plugin, other] =
       /^failed to find plugin "(.*?)"|(?:address: |Network |Range\w+ )(\S*\d\S*)/.exec(message) ?? []
-    if (plugin === undefined) return { value: other, why: `${other ? ', which' : ''} is not valid: ${code(message)}` }
+    if (plugin === undefined)
+      return { value: other, why: prose`${other ? ', which' : ''} is not valid: ${code(message)}` }
     const near = cniPlugins.includes(plugin) ? undefined : nearestName(plugin, namesIn(instance.node, binDirs[0] ?? ''))
     const missing = cniPlugins.includes(plugin) ? `${binDirs[0]}/${plugin}` : undefined
-    return { value: plugin, missing, why: `, but ${code(binDirs.join(', '))} has no such plugin.${suggestion(near)}` }
+    return {
+      value: plugin,
+      missing,
+      why: prose`, but ${code(binDirs.join(', '))} has no such plugin.${suggestion(near)}`,
+    }
   }
 }
 
@@ -133,7 +139,7 @@ export function cniFileFault(context: HealthContext, instance: PlacedInstance, s
   const flaw = flawIn(context, instance, name, source.text ?? '')
   if (!flaw && !sign.error) return undefined
   const next = step('Read the CNI configuration', onNode(node, 'cat', path))
-  const fault = (cause: string): Fault => ({
+  const fault = (cause: Prose): Fault => ({
     ...degraded('no-pod-network', sign.since, cause, next, 'has no working pod network'),
     extent: 'partial',
     isError: true,
@@ -141,12 +147,13 @@ export function cniFileFault(context: HealthContext, instance: PlacedInstance, s
   })
   if (!flaw)
     return {
-      ...fault(`The CNI plugin on ${code(node.spec.name)} fails: ${code(sign.error ?? '')}`),
+      ...fault(prose`The CNI plugin on ${code(node.spec.name)} fails: ${code(sign.error ?? '')}`),
       suspects: [{ target: source.target }],
       checked: ['the CNI configuration is valid', 'the plugins that it names are installed'],
     }
   const [place] = placesIn(source, ({ value }) => value === flaw.value)
-  const says = place?.says ?? `${titleOf(source)}${flaw.value === undefined ? '' : ` needs ${code(flaw.value)}`}`
+  const says =
+    place?.says ?? prose`${titleOf(source)}${flaw.value === undefined ? '' : prose` needs ${code(flaw.value)}`}`
   const suspect = place?.suspect ?? { target: source.target }
   return {
     ...fault(says + flaw.why),

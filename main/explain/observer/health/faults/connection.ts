@@ -1,5 +1,6 @@
 import { failingCalls, type FailingCall } from '../../../../api/client/failing-calls.ts'
 import { runtimeState } from '../../../../node/runtime/state.ts'
+import { prose, type Prose } from '../../../../text/marked-text.ts'
 import { bootedAt } from '../facts/cluster.ts'
 import { apiIdentityOf, certificatesOfInstance, kubeconfigOf, type FoundCertificate } from '../facts/identity.ts'
 import { containersOf, type Instance, type PlacedInstance } from '../facts/instances.ts'
@@ -86,7 +87,7 @@ export function certificateFault(
   const file = embedded?.suspect ?? (source && wholeFile(source))
   const referrer = suspectsOf(embedded ? undefined : findSetting(context, instance, setting))
   const contents = file ? [file] : []
-  const cause = `${subjectOf(instance)} uses the certificate in ${code(path)}, which ${problem}.`
+  const cause = prose`${subjectOf(instance)} uses the certificate in ${code(path)}, which ${problem}.`
   // A good certificate of another CA or use is more likely the wrong file than a damaged one.
   const isOtherFile = flaw === 'unknown-authority' || flaw === 'rejected' || flaw === 'missing'
   return {
@@ -135,7 +136,7 @@ function callFault(
     since,
     cause,
     summary,
-  }: Pick<Fault, 'code' | 'since'> & { cause: string | Quote; summary?: string },
+  }: Pick<Fault, 'code' | 'since'> & { cause: Prose | Quote; summary?: string },
 ): Fault {
   const fault = degraded(causeCode, since, cause, readLog(context, instance), summary)
   return instance.component === 'dns' ? fault : { ...fault, extent: 'stale' }
@@ -148,7 +149,7 @@ function unauthenticatedFault(
 ): Fault {
   const known = credentialFault(context, instance, since) ?? oddServerFault(context)
   if (known) return known
-  const cause = quoting(`The API server rejects the credentials of ${subjectOf(instance)}`, message)
+  const cause = quoting(prose`The API server rejects the credentials of ${subjectOf(instance)}`, message)
   const symptom = callFault(context, instance, { code: 'unauthenticated', since, cause })
   return blamed(symptom, blameCredentials(context, instance), [
     'the API server answers',
@@ -184,7 +185,7 @@ function noAnswerFault(context: HealthContext, instance: PlacedInstance, call: F
   const config = kubeconfigOf(context.cluster, instance)
   const withoutRequest = call.message.replace(/^(GET|PUT|POST) \S+ /, '')
   const cause = quoting(
-    `${subjectOf(instance)} cannot connect to the API server${config ? ` with the kubeconfig ${code(config.path)}` : ''}`,
+    prose`${subjectOf(instance)} cannot connect to the API server${config ? prose` with the kubeconfig ${code(config.path)}` : ''}`,
     withoutRequest,
   )
   const symptom = callFault(context, instance, { code: 'no-answer', since: call.since, cause, summary: unreachable })
@@ -206,8 +207,8 @@ export function clientFault(context: HealthContext, instance: PlacedInstance): F
   return onPath ?? noAnswerFault(context, instance, call)
 }
 
-function forbiddenText(instance: Instance, { user, verb, resource }: Denial): string {
-  return `${subjectOf(instance)} lacks an RBAC permission. Its user ${code(user)} is not allowed to ${verb} ${code(resource)}.`
+function forbiddenText(instance: Instance, { user, verb, resource }: Denial): Prose {
+  return prose`${subjectOf(instance)} lacks an RBAC permission. Its user ${code(user)} is not allowed to ${verb} ${code(resource)}.`
 }
 
 /** Open watches outlast a lost permission, so a scheduler first notices it when it binds. It retries within 10 s. */

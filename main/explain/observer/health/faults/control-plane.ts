@@ -33,6 +33,7 @@ import {
   type Quote,
 } from './fault.ts'
 import type { FailingCall } from '../../../../api/client/failing-calls.ts'
+import { joined, prose, type Prose } from '../../../../text/marked-text.ts'
 
 const electionMs = 10_000
 const noEtcd = 'cannot reach etcd'
@@ -85,11 +86,14 @@ export function etcdFault(context: HealthContext, instance: PlacedInstance): Hea
     const needs = `It needs ${Math.floor(voters.length / 2) + 1} of its ${voters.length} members`
     const cut = lost.find((each) => each.cut)?.cut
     if (cut) return { ...cut, next: health }
-    const cause = `${subject} has lost its quorum. ${needs}, but ${lost.map(({ name }) => `${code(name)} is down`).join(' and ')}.`
+    const cause = prose`${subject} has lost its quorum. ${needs}, but ${joined(
+      lost.map(({ name }) => prose`${code(name)} is down`),
+      ' and ',
+    )}.`
     return { ...degraded('no-leader', since, cause, health, 'without a leader'), id: 'etcd/quorum' }
   }
   const error = lastError(lines)
-  const cause = quoting(`${subject} cannot find a leader`, error)
+  const cause = quoting(prose`${subject} cannot find a leader`, error)
   const checked = ['a majority of the members are running', 'no network partition separates the members']
   return { ...degraded('no-leader', since, cause, readLog(context, instance), 'without a leader'), checked }
 }
@@ -99,13 +103,13 @@ const mebibytes = (bytes: number): string => `${Number((bytes / 1_048_576).toPre
 /** An alarm is replicated, so all members share the fault. */
 function alarmFault(context: HealthContext, instance: PlacedInstance, view: EtcdView, next: Fault['next']): Fault {
   const alarms = code([...new Set(view.alarms)].join(', '))
-  const fault = (cause: string): Fault => ({
+  const fault = (cause: Prose): Fault => ({
     ...degraded('alarm', context.now, cause, next, 'read-only'),
     extent: 'read-only',
     id: 'etcd/alarm',
   })
   if (!view.alarms.includes('NOSPACE'))
-    return fault(`etcd has raised the alarm ${alarms}. It refuses writes until the alarm is disarmed.`)
+    return fault(prose`etcd has raised the alarm ${alarms}. It refuses writes until the alarm is disarmed.`)
   const members = context.instances.etcd.filter(isPlaced).flatMap((member) => {
     const own = runningProcess(member)?.view('etcd')
     return own ? { member, ...own } : []
@@ -122,7 +126,7 @@ function alarmFault(context: HealthContext, instance: PlacedInstance, view: Etcd
     : 'Raise the quota, or compact and defragment the database. Then disarm the alarm.'
   const suspects = hasRoom ? undefined : suspectsOf(findSetting(context, member, '--quota-backend-bytes'))
   return {
-    ...fault(`etcd has raised the alarm ${alarms}, and refuses writes. ${advice}`),
+    ...fault(prose`etcd has raised the alarm ${alarms}, and refuses writes. ${advice}`),
     consequence: sizes,
     suspects,
     needsMore: true,
@@ -158,7 +162,7 @@ export function storageFault(context: HealthContext, instance: PlacedInstance): 
   const subject = subjectOf(instance)
   const flags = flagsOf(instance)
   const urls = valueOf(flags, '--etcd-servers') ?? ''
-  const fault = (cause: string | Quote, next = checkFlags(instance, 'etcd')): Fault =>
+  const fault = (cause: Prose | Quote, next = checkFlags(instance, 'etcd')): Fault =>
     degraded('no-storage', since, cause, next, noEtcd)
   const listening = (members.length > 0 ? members : context.instances.etcd).flatMap(
     (member) => valueOf(flagsOf(member), '--listen-client-urls')?.split(',') ?? [],
@@ -182,7 +186,7 @@ export function storageFault(context: HealthContext, instance: PlacedInstance): 
     const [member = context.instances.etcd[0]] = members
     const server = suspectsOf(member && findSetting(context, member, '--listen-client-urls'))
     const hasMoved = members.length > 0 && urls.startsWith('https:') && urls.includes(':2379')
-    const cause = `${subject} has ${code(`--etcd-servers=${urls}`)}, but etcd listens on ${code(listening.join(','))}.`
+    const cause = prose`${subject} has ${code(`--etcd-servers=${urls}`)}, but etcd listens on ${code(listening.join(','))}.`
     return { ...fault(cause), suspects: hasMoved ? [...server, ...client] : [...client, ...server] }
   }
   const own = authorityFault(context, instance, '--etcd-cafile', 'etcd/ca.crt')
@@ -196,7 +200,7 @@ export function storageFault(context: HealthContext, instance: PlacedInstance): 
   const wrongCa = own ?? theirs
   if (wrongCa) return { ...wrongCa, summary: noEtcd }
   const error = context.cluster.contacts.get('etcd', instance.name)?.failure
-  const cause = quoting(`${subject} gets no answer from ${code(urls)}`, error?.message)
+  const cause = quoting(prose`${subject} gets no answer from ${code(urls)}`, error?.message)
   const symptom = fault(cause, error && readLog(context, instance))
   const [member] = members.filter(isPlaced)
   const blame =
@@ -225,7 +229,7 @@ function authorityFault(
       degraded(
         'unknown-authority',
         since,
-        `${subjectOf(instance)} ${isSet ? 'trusts the wrong CA' : 'has no CA to verify certificates with'}.`,
+        prose`${subjectOf(instance)} ${isSet ? 'trusts the wrong CA' : 'has no CA to verify certificates with'}.`,
         checkFlags(instance, flag.slice(2)),
       ),
       blame,
@@ -254,7 +258,10 @@ export function apiTlsFault(context: HealthContext, instance: PlacedInstance): F
   const connect = step('Try to connect to the API server', { words: ['kubectl', 'get', '--raw', '/readyz'] })
   const rejection = shared('untrusted')
   if (rejection?.reason === 'untrusted') {
-    const cause = quoting(`Clients reject the certificate that ${subjectOf(instance)} loaded`, trustText(rejection))
+    const cause = quoting(
+      prose`Clients reject the certificate that ${subjectOf(instance)} loaded`,
+      trustText(rejection),
+    )
     const file = sourceAt(context.cluster, instance, valueOf(flagsOf(instance), '--tls-cert-file') ?? '')
     const fault = { ...degraded('bad-certificate', startedAt, cause, connect), suspects: file && [wholeFile(file)] }
     return blamed(fault, blameOtherFile(context, instance, '--tls-cert-file', 'apiserver.crt'))
@@ -285,7 +292,7 @@ function movedListener(context: HealthContext, instance: PlacedInstance): { flag
   const port = Number(valueOf(flagsOf(instance), '--secure-port') ?? 6443)
   if (!stack.listening().some((socket) => socket.port === port)) return undefined
   const flag = port === to.port ? 'bind-address' : 'secure-port'
-  const blame = blameOn(findSetting(context, instance, `--${flag}`), `, but clients call ${code(hostPort(to))}.`)
+  const blame = blameOn(findSetting(context, instance, `--${flag}`), prose`, but clients call ${code(hostPort(to))}.`)
   return blame && { flag, blame }
 }
 
@@ -296,12 +303,12 @@ export function disabledControllersFault(context: HealthContext, instance: Place
   const names = value.split(',')
   const off = names.filter((name) => name.startsWith('-')).map((name) => code(name.slice(1)))
   if (names.includes('*') && off.length === 0) return undefined
-  const named = `the ${proseList(off, Infinity)} ${off.length > 1 ? 'controllers' : 'controller'}`
-  const which = names.includes('*') ? named : `every controller except ${code(value)}`
+  const named = prose`the ${proseList(off, Infinity)} ${off.length > 1 ? 'controllers' : 'controller'}`
+  const which = names.includes('*') ? named : prose`every controller except ${code(value)}`
   const fault = partial(
     'wrong-setting',
     runningProcess(instance)!.startedAt,
-    `The flag ${code('--controllers')} of ${subjectOf(instance)} turns off ${which}.`,
+    prose`The flag ${code('--controllers')} of ${subjectOf(instance)} turns off ${which}.`,
     checkFlags(instance, 'controllers='),
   )
   return { ...fault, suspects: suspectsOf(findSetting(context, instance, '--controllers')) }

@@ -3,6 +3,7 @@ import { proseList } from '../../../../api/machinery/prose-list.ts'
 import { nearestName } from '../../../../api/machinery/nearest-name.ts'
 import type { FailureCause } from '../../../../kernel/failure-cause.ts'
 import { lastFailureOf, type LastFailure } from '../../../../kernel/last-failures.ts'
+import { prose, type Prose } from '../../../../text/marked-text.ts'
 import { fileFields, isField } from '../facts/file-fields.ts'
 import { editsOf, findFile } from '../facts/files.ts'
 import type { PlacedInstance } from '../facts/instances.ts'
@@ -38,8 +39,8 @@ export function failureSince({ node, process }: PlacedInstance, time: number): L
   return failure && failure.time >= time ? failure : undefined
 }
 
-export function blameOn(place: SettingPlace | undefined, why: string, wanted?: string): Blame | undefined {
-  return place && { headline: `${place.says}${why}`, suspects: [place.suspect], wanted }
+export function blameOn(place: SettingPlace | undefined, why: Prose, wanted?: string): Blame | undefined {
+  return place && { headline: prose`${place.says}${why}`, suspects: [place.suspect], wanted }
 }
 
 export function blameExit(
@@ -53,11 +54,11 @@ export function blameExit(
   switch (cause.reason) {
     case 'unknown-flag': {
       const advice = suggestion(nearestName(cause.setting, cause.known))
-      return blameOn(findSetting(context, instance, cause.setting), `, but the program has no such flag.${advice}`)
+      return blameOn(findSetting(context, instance, cause.setting), prose`, but the program has no such flag.${advice}`)
     }
     case 'invalid-setting': {
       const place = findSetting(context, instance, cause.setting)
-      return blameOn(place, `, which is not valid.${place ? choices(place.value, cause.known) : ''}`)
+      return blameOn(place, prose`, which is not valid.${place ? choices(place.value, cause.known) : ''}`)
     }
     case 'missing-setting':
       return blameLostFlag(context, instance, cause.setting)
@@ -77,7 +78,7 @@ export function blameExit(
     }
     case 'swap':
       return {
-        headline: `${code(instance.name)} has swap enabled. The kubelet refuses to run with swap unless ${code('failSwapOn')} is ${code('false')}.`,
+        headline: prose`${code(instance.name)} has swap enabled. The kubelet refuses to run with swap unless ${code('failSwapOn')} is ${code('false')}.`,
         suspects: [],
       }
     default:
@@ -94,10 +95,12 @@ export function blameLostFlag(context: HealthContext, instance: PlacedInstance, 
   )
 }
 
-function choices(value: string, known: readonly string[] = []): string {
+function choices(value: string, known: readonly string[] = []): Prose {
   const corrections = value.split(',').flatMap((each) => (known.includes(each) ? [] : (nearestName(each, known) ?? [])))
   if (corrections[0]) return suggestion(corrections[0])
-  return known.length > 0 && known.length <= 6 ? ` The valid values are ${proseList(known.map(code), Infinity)}.` : ''
+  return known.length > 0 && known.length <= 6
+    ? prose` The valid values are ${proseList(known.map(code), Infinity)}.`
+    : ''
 }
 
 const referrersOf = (context: HealthContext, instance: PlacedInstance, path: string): SettingPlace[] =>
@@ -113,14 +116,14 @@ function blameVolume(context: HealthContext, instance: PlacedInstance, path: str
   if (hostPath) {
     const volume = places('hostPath.path').filter(({ value }) => covers(value, hostPath))
     const place = volume.sort((a, b) => b.value.length - a.value.length)[0]
-    return blameOn(place, `, so the container gets ${code(hostPath)} instead of the node’s ${code(path)}.`)
+    return blameOn(place, prose`, so the container gets ${code(hostPath)} instead of the node’s ${code(path)}.`)
   }
   const volumes = instance.pod?.spec?.volumes
   const volume = Array.isArray(volumes) && volumes.find((each) => covers(String(each?.hostPath?.path), path))
   const mounts = instance.pod?.spec?.containers[0]?.volumeMounts
   const index = volume && Array.isArray(mounts) ? mounts.findIndex((each) => each?.name === volume.name) : -1
   const mount = findSetting(context, instance, `spec.containers[0].volumeMounts[${index}].mountPath`)
-  if (mount) return blameOn(mount, `, so the container cannot see the node’s file ${code(path)}.`)
+  if (mount) return blameOn(mount, prose`, so the container cannot see the node’s file ${code(path)}.`)
   return blameOn(
     referrersOf(context, instance, path)[0],
     ', but no volume mounts that file from the node into the pod.',
@@ -148,12 +151,12 @@ function blameMissingFile(context: HealthContext, instance: PlacedInstance, path
   // Several settings are unlikely to have the same typo. A file is the culprit only if it is known to have existed.
   if (referrer && (!source || (!hasExisted && (referrers.length === 1 || !near))))
     return {
-      headline: `${referrer.says}, but that file does not exist.${suggestion(near)}`,
+      headline: prose`${referrer.says}, but that file does not exist.${suggestion(near)}`,
       suspects: [referrer.suspect, file],
     }
-  const named = referrer ? ` The component needs that file, because ${referrer.says}.` : ''
+  const named = referrer ? prose` The component needs that file, because ${referrer.says}.` : ''
   return {
-    headline: `${titleOf(source ?? file)} is missing.${named}`,
+    headline: prose`${titleOf(source ?? file)} is missing.${named}`,
     suspects: [file, ...suspectsOf(referrer)],
   }
 }
@@ -173,22 +176,22 @@ function blameInvalidFile(
     return blameOn(
       place,
       known
-        ? `, but the program does not know ${code(word)}.${choices(word, known)}`
+        ? prose`, but the program does not know ${code(word)}.${choices(word, known)}`
         : ', and the file cannot be parsed from that line on.',
     )
   }
   const [place] = field ? placesIn(source, (each) => isField(each, field) || isField(each, `${field}-data`)) : []
-  if (place) return blameOn(place, `, but the program cannot use that value.${choices(place.value, known)}`)
-  if (field) return { headline: `${titleOf(source)} has no usable ${code(field)}.`, suspects: [wholeFile(source)] }
+  if (place) return blameOn(place, prose`, but the program cannot use that value.${choices(place.value, known)}`)
+  if (field) return { headline: prose`${titleOf(source)} has no usable ${code(field)}.`, suspects: [wholeFile(source)] }
   const [referrer] = referrersOf(context, instance, path)
   const isOtherKind = source.text?.includes('-----BEGIN') && referrer
   if (isOtherKind)
     return {
-      headline: `${referrer.says}, but that is the wrong kind of file for this setting.`,
+      headline: prose`${referrer.says}, but that is the wrong kind of file for this setting.`,
       suspects: [referrer.suspect, wholeFile(source)],
     }
   const problem = fileFields(source.text ?? '').length === 0 ? 'is empty or unreadable' : 'is not valid'
-  return { headline: `${titleOf(source)} ${problem}.`, suspects: [wholeFile(source), ...suspectsOf(referrer)] }
+  return { headline: prose`${titleOf(source)} ${problem}.`, suspects: [wholeFile(source), ...suspectsOf(referrer)] }
 }
 
 function blamePair(
@@ -203,7 +206,7 @@ function blamePair(
   const isPair = stem(certificate) === stem(key) && certificate.value !== key.value
   const [flags, contents] = [suspectsOf(certificate, key), files.map(wholeFile)]
   return {
-    headline: `${certificate.says} and ${code(key.value)}, but these files are not a certificate and its matching key.`,
+    headline: prose`${certificate.says} and ${code(key.value)}, but these files are not a certificate and its matching key.`,
     suspects: isPair ? [...contents, ...flags] : [...flags, ...contents],
   }
 }
@@ -225,7 +228,7 @@ function blameListener(
       setting.value.split(/[^\w.]+/).includes(wrong),
   )?.name
   const why = isOwn
-    ? `, but port ${code(port)} is already in use.`
-    : `, but ${code(address)} is not an address of the node.`
+    ? prose`, but port ${code(port)} is already in use.`
+    : prose`, but ${code(address)} is not an address of the node.`
   return blameOn(name === undefined ? undefined : findSetting(context, instance, name), why)
 }

@@ -2,6 +2,7 @@ import type { CauseCode } from '../../../../../preload/contract/cause-codes.ts'
 import type { ComponentFault } from '../../../../../preload/contract/component-health.ts'
 import type { ShellCommand } from '../../../../../preload/contract/finding.ts'
 import { componentDeclarations, type ComponentName } from '../../../../../preload/contract/components.ts'
+import { code as marked, prose, type Prose } from '../../../../text/marked-text.ts'
 import { firstWords, lastWords } from '../../../../text/cut.ts'
 import { commandText } from '../../../../text/shell-command.ts'
 import { bootedAt, type ObservedCluster } from '../facts/cluster.ts'
@@ -35,7 +36,7 @@ export interface Fault extends Omit<ComponentFault, 'id' | 'reason' | 'evidence'
 
 export interface Quote {
   /** A sentence without its full stop. */
-  readonly opening: string
+  readonly opening: Prose
   readonly error: string | undefined
 }
 
@@ -60,26 +61,26 @@ export interface HealthContext {
 const quoteMax = 170
 
 /** Shortens a long message in the middle. The end stays, because that is where Go puts the innermost error. */
-function shortened(value: string | number): string {
+function shortened(value: Prose | number): string {
   const text = String(value).replaceAll('`', "'").replace(/\s+/g, ' ').trim()
   return text.length > quoteMax ? `${firstWords(text, 60)} … ${lastWords(text, quoteMax - 63)}` : text
 }
 
 /** Marks a name or a message. */
-export const code = (value: string | number): string => `\`${shortened(value)}\``
+export const code = (value: Prose | number): Prose => marked(shortened(value))
 
-export const quoting = (opening: string, error: string | undefined): Quote => ({ opening, error })
+export const quoting = (opening: Prose, error: string | undefined): Quote => ({ opening, error })
 
 /** Gives a fault a deeper cause. Its former cause becomes its consequence. */
-export function withCause(fault: Fault, cause: string): Fault {
+export function withCause(fault: Fault, cause: Prose): Fault {
   const { opening, error } = fault.quote ?? {}
-  const consequence = opening === undefined ? fault.cause : `${opening}.`
+  const consequence = opening === undefined ? fault.cause : prose`${opening}.`
   return { ...fault, cause, consequence, error: error && shortened(error), quote: undefined, checked: undefined }
 }
 
 /** Names the instance for a sentence. Replicas share a name, so that their common fault is one problem. */
-export function subjectOf({ component, process, node, manifest, unit, launch }: Instance): string {
-  if (manifest ?? unit ?? launch) return `${code(process)} on ${code(node!.spec.name)}`
+export function subjectOf({ component, process, node, manifest, unit, launch }: Instance): Prose {
+  if (manifest ?? unit ?? launch) return prose`${code(process)} on ${code(node!.spec.name)}`
   return component === 'dns' ? 'CoreDNS' : code(componentDeclarations[component].process)
 }
 
@@ -89,12 +90,12 @@ export const step = (purpose: string, command: ShellCommand): Next => ({ purpose
 
 export const repair = (purpose: string, command: ShellCommand): Next => ({ ...step(purpose, command), type: 'repair' })
 
-function causeFields(cause: string | Quote): Pick<Fault, 'cause' | 'quote'> {
+function causeFields(cause: Prose | Quote): Pick<Fault, 'cause' | 'quote'> {
   if (typeof cause === 'string') return { cause }
-  return { cause: cause.error ? `${cause.opening}: ${code(cause.error)}` : `${cause.opening}.`, quote: cause }
+  return { cause: cause.error ? prose`${cause.opening}: ${code(cause.error)}` : `${cause.opening}.`, quote: cause }
 }
 
-type Rule = (code: CauseCode, since: number, cause: string | Quote, next: Next, summary?: string) => Fault
+type Rule = (code: CauseCode, since: number, cause: Prose | Quote, next: Next, summary?: string) => Fault
 
 /** The state of an instance that has no process. */
 export const notRunning = { state: 'down', summary: 'not running', makesNoCalls: true } as const
@@ -122,13 +123,13 @@ export const partial: Rule = (code, since, cause, next) => ({
 })
 
 /** What to edit identifies a fault. Without that, replicas share theirs, and any other instance has its own. */
-export function idOf(instance: Instance, { id, suspects, forbiddenUser, state }: Fault): string {
+export function idOf(instance: Instance, { id, suspects, forbiddenUser, state }: Fault): Prose {
   if (id !== undefined) return id
   if (forbiddenUser !== undefined) return `forbidden/${forbiddenUser}`
   const [culprit] = suspects ?? []
   if (culprit) return [...Object.values(culprit.target), culprit.field ?? ''].join('/')
   const { component, name, manifest } = instance
-  return manifest || supervisorOf(instance) !== 'pod' ? `${component}/${name}` : `${component}/${state}`
+  return manifest || supervisorOf(instance) !== 'pod' ? prose`${component}/${name}` : `${component}/${state}`
 }
 
 /** Passes a root cause on to an instance that needs the broken one. */

@@ -1,5 +1,6 @@
 /** Edits on a node that have no effect. The component works, so they are warnings beside its verdict. */
 import { jsonEqual } from '../../../../api/machinery/equality.ts'
+import { prose } from '../../../../text/marked-text.ts'
 import { folderOf } from '../facts/cluster.ts'
 import { onNode } from '../facts/commands.ts'
 import { fileFields } from '../facts/file-fields.ts'
@@ -32,8 +33,8 @@ function hiddenManifest({ node }: PlacedInstance): Fault | undefined {
     return {
       ...notice,
       since: Math.max(editedAt(name), node.manifests.changedAt),
-      cause: `${titleOf({ target })} defines the same pod as ${code(name)}, so the kubelet ignores ${code(name)}.`,
-      consequence: `Edits to ${code(name)} have no effect. The kubelet reads every file in that folder whose name does not start with a dot.`,
+      cause: prose`${titleOf({ target })} defines the same pod as ${code(name)}, so the kubelet ignores ${code(name)}.`,
+      consequence: prose`Edits to ${code(name)} have no effect. The kubelet reads every file in that folder whose name does not start with a dot.`,
       suspects: [{ target }, { target: nodeFile(node, pathOf(name)) }],
       next: repair('Move the extra file out of the manifests folder', onNode(node, 'mv', '-n', target.path, '/root/')),
     }
@@ -63,13 +64,13 @@ function unreadFile(context: HealthContext, instance: PlacedInstance): Fault | u
   const target = nodeFile(node, edit.path)
   const next = restartStep(context, instance, edit.path)
   const why = lacksReload
-    ? `systemd uses the old unit until you run ${code('systemctl daemon-reload')} and restart the service`
-    : `${subjectOf(instance)} reads that file only when it starts`
+    ? prose`systemd uses the old unit until you run ${code('systemctl daemon-reload')} and restart the service`
+    : prose`${subjectOf(instance)} reads that file only when it starts`
   return (
     next && {
       ...notice,
       since: edit.time,
-      cause: `${titleOf({ target })} has changed, but ${why}.`,
+      cause: prose`${titleOf({ target })} has changed, but ${why}.`,
       suspects: [{ target }],
       next,
     }

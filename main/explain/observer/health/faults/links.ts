@@ -1,5 +1,6 @@
 import type { Link, LinkFailure, LinkPath } from '../../../../../preload/contract/component-health.ts'
 import type { ComponentName } from '../../../../../preload/contract/components.ts'
+import { prose } from '../../../../text/marked-text.ts'
 import type { Contact } from '../../recording/contacts.ts'
 import { onNode } from '../facts/commands.ts'
 import { isPlaced, runningProcess, type PlacedInstance } from '../facts/instances.ts'
@@ -99,7 +100,7 @@ function nodeLinks(context: HealthContext, kubelet: PlacedInstance): Link[] {
   const pods = contacts.get('pods', machine)
   const failure = pods?.failure && {
     ...labelled('no-route'),
-    cause: `A pod on ${code(machine)} could not reach ${code(pods.to.address)}. Each node needs a route to the pod range of the other node.`,
+    cause: prose`A pod on ${code(machine)} could not reach ${code(pods.to.address)}. Each node needs a route to the pod range of the other node.`,
     error: pods.failure.message,
     since: pods.failure.since,
     next: step('List the node’s routes', onNode(node, 'ip', 'route')),

@@ -15,6 +15,7 @@ import { checkFlags, code, degraded, step, type HealthContext, type Fault } from
 import { findPlaces, findSetting, flagPlace, nearestPath, suggestion, titleOf, type Blame } from './places.ts'
 import { configMapKind } from '../../../../api/kinds/core/config/config-map.ts'
 import { nearestName } from '../../../../api/machinery/nearest-name.ts'
+import { prose, type Prose } from '../../../../text/marked-text.ts'
 
 const etcdFolder = '/var/lib/etcd'
 
@@ -49,13 +50,13 @@ function blameKubeletField(
   context: HealthContext,
   instance: PlacedInstance,
   names: [flag: string, field: string],
-  why: string,
+  why: Prose,
   wanted: string,
 ): Blame | undefined {
   const source = sourcesOf(context.cluster, instance).find(({ role }) => role === 'config')
   if (!source) return blameLostFlag(context, instance, '--config')
   const unset = {
-    headline: `${titleOf(source)} has no ${code(names[1])}${why}`,
+    headline: prose`${titleOf(source)} has no ${code(names[1])}${why}`,
     suspects: [{ target: source.target, field: names[1] }],
     wanted,
   }
@@ -77,7 +78,7 @@ export function podDnsFault(context: HealthContext, instance: PlacedInstance): F
       .list<Service>(serviceKind)
       .some(({ spec }) => spec?.clusterIP === server && spec.ports?.some(({ port }) => port === 53))
   if (!servers.includes(address) && !servers.some(mayServe)) {
-    const why = `, but the cluster’s DNS Service, ${code('kube-dns')}, is at ${code(address)}. So new pods on this node cannot look up Services.`
+    const why = prose`, but the cluster’s DNS Service, ${code('kube-dns')}, is at ${code(address)}. So new pods on this node cannot look up Services.`
     return faultOn(instance, blameKubeletField(context, instance, ['--cluster-dns', 'clusterDNS'], why, address))
   }
   const domain = value('--cluster-domain', 'clusterDomain')?.replace(/\.$/, '') ?? ''
@@ -88,7 +89,7 @@ export function podDnsFault(context: HealthContext, instance: PlacedInstance): F
       ),
     )
   if (domain !== cluster.clusterDomain && !isServed()) {
-    const why = `, but Services are in the domain ${code(cluster.clusterDomain)}. So new pods on this node cannot look them up by a short name.`
+    const why = prose`, but Services are in the domain ${code(cluster.clusterDomain)}. So new pods on this node cannot look them up by a short name.`
     return faultOn(
       instance,
       blameKubeletField(context, instance, ['--cluster-domain', 'clusterDomain'], why, cluster.clusterDomain),
@@ -96,7 +97,7 @@ export function podDnsFault(context: HealthContext, instance: PlacedInstance): F
   }
   const path = value('--resolv-conf', 'resolvConf')
   if (!path?.startsWith('/') || findFile(instance.node, path)) return undefined
-  const why = `, but that file does not exist, so no pod can start on this node.${suggestion(nearestPath(instance.node, path))}`
+  const why = prose`, but that file does not exist, so no pod can start on this node.${suggestion(nearestPath(instance.node, path))}`
   return faultOn(instance, blameOn(findSetting(context, instance, '--resolv-conf', 'resolvConf'), why))
 }
 
@@ -105,7 +106,7 @@ export function advertisedAddressFault(context: HealthContext, instance: PlacedI
   const address = valueOf(flagsOf(instance), '--advertise-address')
   if (!address || address === '0.0.0.0' || context.cluster.network.stackAt(address)) return undefined
   const own = instance.node.spec.address
-  const why = `, but the node’s address is ${code(own)}. So pods cannot reach the API server.`
+  const why = prose`, but the node’s address is ${code(own)}. So pods cannot reach the API server.`
   return faultOn(instance, blameOn(findSetting(context, instance, '--advertise-address'), why, own))
 }
 
@@ -127,7 +128,7 @@ export function dataFolderFault(context: HealthContext, instance: PlacedInstance
       isField(field, 'mountPath') && field.value !== path && nearestName(etcdFolder, [field.value]) !== undefined,
   )
   const place = path === etcdFolder ? (volume ?? mount) : flagPlace(context, instance, '--data-dir')
-  const why = `, so etcd started without the cluster’s data, which is in ${code(etcdFolder)}.`
+  const why = prose`, so etcd started without the cluster’s data, which is in ${code(etcdFolder)}.`
   const fault = faultOn(instance, blameOn(place, why))
   // Clients that have seen the empty cluster keep caches of it.
   return fault && { ...fault, needsMore: true }
@@ -143,6 +144,6 @@ export function pluginFolderFault(context: HealthContext, instance: PlacedInstan
   )
   const folders = setting?.value.match(/\/[^'",\]]*/g) ?? []
   if (!setting || !folders[0] || folders.some((path) => findFile(instance.node, path))) return undefined
-  const why = `, but that folder does not exist, so no pod on this node gets a network.${suggestion(nearestPath(instance.node, folders[0]))}`
+  const why = prose`, but that folder does not exist, so no pod on this node gets a network.${suggestion(nearestPath(instance.node, folders[0]))}`
   return faultOn(instance, blameOn(findSetting(context, instance, setting.name), why))
 }

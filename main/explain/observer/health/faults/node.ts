@@ -24,6 +24,7 @@ import {
 import { frozenFault } from './stopped.ts'
 import { defaultCniPaths } from '../../../../node/runtime/cni-configuration.ts'
 import { socketAddress } from '../../../../node/runtime/socket.ts'
+import { prose } from '../../../../text/marked-text.ts'
 import { findFile, namesIn } from '../facts/files.ts'
 import { nodeFile, sourcesOf } from '../facts/sources.ts'
 import { credentialFault } from './connection.ts'
@@ -37,7 +38,7 @@ export function powerFault(node: ObservedNode): Fault | undefined {
   const { name } = node.spec
   const next = step('Try to reach the node', onNode(node, 'uptime'))
   return {
-    ...down('powered-off', since, `Node ${code(name)} is powered off.`, next),
+    ...down('powered-off', since, prose`Node ${code(name)} is powered off.`, next),
     machine: name,
     id: `power/${name}`,
   }
@@ -81,12 +82,12 @@ function blameEndpoint(context: HealthContext, kubelet: PlacedInstance, endpoint
   if (socketAddress(served) === socketAddress(endpoint)) return undefined
   if (server && socketAddress(endpoint) === socketAddress(usual))
     return {
-      headline: `${server.says}, but the kubelet calls ${code(endpoint)}.`,
+      headline: prose`${server.says}, but the kubelet calls ${code(endpoint)}.`,
       suspects: suspectsOf(server, client),
     }
   return (
     client && {
-      headline: `${client.says}, but the container runtime listens on ${code(served)}.`,
+      headline: prose`${client.says}, but the container runtime listens on ${code(served)}.`,
       suspects: suspectsOf(client, server),
     }
   )
@@ -99,7 +100,7 @@ function blameCommand(context: HealthContext, instance: PlacedInstance, executab
   const place = lineOf(source, line + 1)
   const advice = suggestion(findFile(instance.node, executable) ? undefined : nearestPath(instance.node, executable))
   return {
-    headline: `${titleOf(source)} starts ${code(executable)}, which cannot be executed.${advice}`,
+    headline: prose`${titleOf(source)} starts ${code(executable)}, which cannot be executed.${advice}`,
     suspects: [place.suspect, { target: nodeFile(instance.node, executable) }],
   }
 }
@@ -108,16 +109,22 @@ function shellFault(context: HealthContext, instance: PlacedInstance): Fault {
   const { launch, node, process } = instance
   const since = Math.max(stoppedAt(context, instance), launch?.time ?? 0)
   const look = step('Look for the component’s process', onNode(node, 'ps', '-ef'))
-  if (!launch) return down('stopped', since, `${code(process)} has not been started on ${code(node.spec.name)}.`, look)
+  if (!launch)
+    return down('stopped', since, prose`${code(process)} has not been started on ${code(node.spec.name)}.`, look)
   const { exitCode, ended } = launch.context
   const subject = subjectOf(instance)
   if (!launch.error && (!ended || exitCode === 0 || exitCode > 128 || launch.time < bootedAt(node)))
-    return down('stopped', since, `${subject} was stopped. It was started from a shell, so nothing restarts it.`, look)
+    return down(
+      'stopped',
+      since,
+      prose`${subject} was stopped. It was started from a shell, so nothing restarts it.`,
+      look,
+    )
   const error = exitError(context, instance) ?? `exit code ${exitCode}`
   return explained(
     context,
     instance,
-    down('exits', since, quoting(`${subject} has exited`, error), checkFlags(instance, '')),
+    down('exits', since, quoting(prose`${subject} has exited`, error), checkFlags(instance, '')),
   )
 }
 
@@ -136,17 +143,17 @@ export function unitFault(context: HealthContext, instance: PlacedInstance): Hea
     const cause = enabled
       ? 'was stopped. systemd does not restart a service that was stopped on purpose'
       : 'is stopped. It is also disabled, so it does not start when the node boots'
-    return down('stopped', since, `The service ${subject} ${cause}.`, status)
+    return down('stopped', since, prose`The service ${subject} ${cause}.`, status)
   }
   if (!ended) return 'starting'
   if (wasKilled)
     return down(
       'stopped',
       since,
-      `${subject} was killed. ${state === 'failed' ? 'Its systemd unit does not restart it' : 'systemd will restart it in a few seconds'}.`,
+      prose`${subject} was killed. ${state === 'failed' ? 'Its systemd unit does not restart it' : 'systemd will restart it in a few seconds'}.`,
       status,
     )
-  const cause = quoting(`${subject} has exited`, exitError(context, instance) ?? ended)
+  const cause = quoting(prose`${subject} has exited`, exitError(context, instance) ?? ended)
   const fault = down(
     'exits',
     stoppedAt(context, instance),
@@ -171,7 +178,7 @@ export function criFault(context: HealthContext, node: ObservedNode): HealthVerd
   const disabled = degraded(
     'wrong-setting',
     startedAt,
-    `${subjectOf(runtime)} does not serve the kubelet, because ${code('disabled_plugins')} turns its CRI plugin off.`,
+    prose`${subjectOf(runtime)} does not serve the kubelet, because ${code('disabled_plugins')} turns its CRI plugin off.`,
     step('Check containerd’s configuration', onNode(node, 'grep', 'disabled_plugins', '/etc/containerd/config.toml')),
   )
   return {
@@ -188,7 +195,7 @@ export function podNetworkFault(context: HealthContext, instance: PlacedInstance
   if (!problem) return undefined
   const error = lastError(logOf(context.cluster, instance).filter(({ level }) => level === 'error')) ?? problem
   const since = Math.max(timeOf(ready.lastTransitionTime), bootedAt(node))
-  const cause = quoting(`${subjectOf(instance)} has no working CNI plugin`, error)
+  const cause = quoting(prose`${subjectOf(instance)} has no working CNI plugin`, error)
   const next = step('Check the CNI configuration', onNode(node, 'ls', '-l', '/etc/cni/net.d'))
   const isNew =
     context.now - Math.max(timeOf(object!.metadata.creationTimestamp), bootedAt(node)) <
@@ -200,14 +207,14 @@ export function podNetworkFault(context: HealthContext, instance: PlacedInstance
   if (folder?.value && folder.value !== confDir && namesIn(node, folder.value).length === 0)
     return blamed(
       fault,
-      blameOn(folder, `, but that folder has no files.${suggestion(nearestPath(node, folder.value))}`),
+      blameOn(folder, prose`, but that folder has no files.${suggestion(nearestPath(node, folder.value))}`),
     )
   const { cause: flaw, suspects, isSound, reread } = cniFileFault(context, instance, { since }) ?? {}
   if (flaw)
     return {
       ...fault,
       quote: undefined,
-      cause: `${subjectOf(instance)} has no working CNI plugin. ${flaw}`,
+      cause: prose`${subjectOf(instance)} has no working CNI plugin. ${flaw}`,
       suspects,
       isSound,
       reread,
@@ -242,7 +249,7 @@ export const isStandalone = (instance: PlacedInstance): boolean =>
 export function registrationFault(context: HealthContext, instance: PlacedInstance): HealthVerdict {
   const { name } = instance.node.spec
   if (nodeObjectOf(context.cluster, instance.node) || isStandalone(instance)) return undefined
-  const cause = `${subjectOf(instance)} has no Node object. A kubelet registers its Node only when it starts.`
+  const cause = prose`${subjectOf(instance)} has no Node object. A kubelet registers its Node only when it starts.`
   const next = step('Look for the Node object', { words: ['kubectl', 'get', 'node', name] })
   const isStarting =
     unlessStarting(context, 60_000, degraded('not-registered', runningProcess(instance)!.startedAt, cause, next)) ===

@@ -1,4 +1,5 @@
 import type { Machine } from '../../../../kernel/machine.ts'
+import { joined, prose } from '../../../../text/marked-text.ts'
 import { code, degraded, step, type HealthContext, type Fault } from './fault.ts'
 
 const namesMax = 5
@@ -11,11 +12,11 @@ export function partitionFault({ cluster }: HealthContext, a: Machine, b: Machin
     network.partitions().flatMap((pair) => (pair.includes(name) ? pair.filter((each) => each !== name) : []))
   const [isolated = ''] = [a.name, b.name].sort().sort((x, y) => cutFrom(y).length - cutFrom(x).length)
   const others = cutFrom(isolated).sort()
-  const listed = others.length > namesMax ? `${others.length} other machines` : others.map(code).join(', ')
+  const listed = others.length > namesMax ? `${others.length} other machines` : joined(others.map(code), ', ')
   // The terminal is on the first node, and cannot log in to a machine that is cut off from it.
   const first = cluster.nodes.keys().next().value!
   const [from, to] = b.name === first || network.isPartitioned(first, a.name) ? [b, a] : [a, b]
-  const cause = `A network partition separates ${code(isolated)} from ${listed}.`
+  const cause = prose`A network partition separates ${code(isolated)} from ${listed}.`
   const next = step('Test the connection', { node: from.name, words: ['ping', '-c', '1', '-W', '2', to.stack.address] })
   return {
     ...degraded('partition', cluster.lastFaultAt(), cause, next, summary),

@@ -1,5 +1,6 @@
 /** Replicas of a component that each work, but disagree, so that the result depends on which of them serves. */
 import type { ComponentName } from '../../../../../preload/contract/components.ts'
+import { joined, prose } from '../../../../text/marked-text.ts'
 import { groupBy } from '../../../objects/group-by.ts'
 import { isPlaced, runningProcess, type PlacedInstance } from '../facts/instances.ts'
 import { flagsOf, mountedFile } from '../facts/settings.ts'
@@ -98,12 +99,18 @@ function difference(
 ): Pick<Fault, 'cause' | 'suspects' | 'wanted'> | undefined {
   const place = flagPlace(context, own.instance, flag)
   const wanted = usual[0]?.written ?? ''
-  const others = usual.map(({ instance }) => code(instance.name)).join(' and ')
+  const others = joined(
+    usual.map(({ instance }) => code(instance.name)),
+    ' and ',
+  )
   const file = own.written === wanted && sourceAt(context.cluster, own.instance, own.written)
-  if (file) return { cause: `${titleOf(file)} differs from the same file on ${others}.`, suspects: [wholeFile(file)] }
+  if (file)
+    return { cause: prose`${titleOf(file)} differs from the same file on ${others}.`, suspects: [wholeFile(file)] }
   const [has, does] = usual.length > 1 ? ['have', 'do'] : ['has', 'does']
-  const theirs = wanted ? `${others} ${has} ${code(wanted)}` : `${others} ${does} not set that flag`
-  return place && { cause: `${place.says}, but ${theirs}.`, suspects: [place.suspect], wanted: wanted || undefined }
+  const theirs = wanted ? prose`${others} ${has} ${code(wanted)}` : prose`${others} ${does} not set that flag`
+  return (
+    place && { cause: prose`${place.says}, but ${theirs}.`, suspects: [place.suspect], wanted: wanted || undefined }
+  )
 }
 
 /** Reports the replica whose flags differ from most of the others. */

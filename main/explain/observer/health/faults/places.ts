@@ -9,6 +9,7 @@ import { isNodeFile, sourcesOf, systemObject, type Source } from '../facts/sourc
 import { code, withCause, type HealthContext, type Fault } from './fault.ts'
 import type { Deployment } from '../../../../api/generated/types.ts'
 import { nearestName } from '../../../../api/machinery/nearest-name.ts'
+import { prose, type Prose } from '../../../../text/marked-text.ts'
 
 const valueMax = 120
 
@@ -17,12 +18,12 @@ export interface SettingPlace {
   readonly name: string
   readonly value: string
   /** A clause such as "`/a.yaml` on worker-1 has `--v=2`". */
-  readonly says: string
+  readonly says: Prose
 }
 
 /** What to edit, and why. */
 export interface Blame {
-  readonly headline: string
+  readonly headline: Prose
   readonly suspects: readonly Suspect[]
   /** The value that the first suspect needs, if that is known. */
   readonly wanted?: string | undefined
@@ -38,10 +39,10 @@ export function blamed(fault: Fault, blame: Blame | undefined, checked?: readonl
 export const suspectsOf = (...places: (Pick<SettingPlace, 'suspect'> | undefined)[]): Suspect[] =>
   places.flatMap((place) => place?.suspect ?? [])
 
-export function titleOf({ target, key }: Pick<Source, 'target' | 'key'>): string {
-  if (isNodeFile(target)) return `${code(target.path)} on ${code(target.machine)}`
-  const object = `${target.kind} ${code(target.name)}`
-  return key === undefined ? object : `${code(key)} in ${object}`
+export function titleOf({ target, key }: Pick<Source, 'target' | 'key'>): Prose {
+  if (isNodeFile(target)) return prose`${code(target.path)} on ${code(target.machine)}`
+  const object = prose`${target.kind} ${code(target.name)}`
+  return key === undefined ? object : prose`${code(key)} in ${object}`
 }
 
 const dataField = (key: string): string => (/^[\w-]+$/.test(key) ? `data.${key}` : `data[${JSON.stringify(key)}]`)
@@ -62,17 +63,17 @@ function placeOf(source: Source, field: FileField): SettingPlace {
   const shown = (what: string): string | undefined => (isShown ? what : undefined)
   const start = `${/^[^\s:=]{0,40}/.exec(written.replace(/^- +/, ''))?.[0]} …`
   if (key !== undefined) {
-    const says = `Line ${line} of ${titleOf(source)} has ${code(shown(written) ?? start)}`
+    const says = prose`Line ${line} of ${titleOf(source)} has ${code(shown(written) ?? start)}`
     return { name, value, says, suspect: { target, field: dataField(key), value: shown(written) } }
   }
-  const says = `${titleOf(source)} has ${code(shown(settingText(field)) ?? (name.startsWith('line ') ? start : name))}`
+  const says = prose`${titleOf(source)} has ${code(shown(settingText(field)) ?? (name.startsWith('line ') ? start : name))}`
   return { name, value, says, suspect: { target, field: name, value: shown(value) } }
 }
 
 export function lineOf(source: Source, line: number): SettingPlace {
   const value = source.text?.split('\n')[line - 1]?.trim() ?? ''
   const place = placeOf(source, { name: `line ${line}`, value, line })
-  return source.key === undefined ? { ...place, says: `Line ${line} of ${place.says}` } : place
+  return source.key === undefined ? { ...place, says: prose`Line ${line} of ${place.says}` } : place
 }
 
 export function workloadOf(instance: Instance): ObjectId | undefined {
@@ -97,7 +98,7 @@ function templatePlaces(
       const isFlag = name.startsWith('--')
       const path = `spec.template.${isFlag ? `spec.containers[0].${words}` : name}`
       const suspect = { target, field: path, value: isFlag ? settingText(field) : value }
-      return { name, value, suspect, says: `${titleOf({ target })} has ${code(settingText(field))}` }
+      return { name, value, suspect, says: prose`${titleOf({ target })} has ${code(settingText(field))}` }
     })
 }
 
@@ -139,7 +140,7 @@ export function flagPlace(context: HealthContext, instance: Instance, name: stri
   const target = found ? undefined : flagsTarget(context, instance)
   if (!target) return found
   const suspect = isNodeFile(target) ? { target, field: name } : { target }
-  return { name, value: '', suspect, says: `${titleOf({ target })} does not set ${code(name)}` }
+  return { name, value: '', suspect, says: prose`${titleOf({ target })} does not set ${code(name)}` }
 }
 
 /** Finds an existing path that differs from `path` by a typo in one of its names. */
@@ -154,4 +155,4 @@ export function nearestPath(node: ObservedNode, path: string): string | undefine
   return undefined
 }
 
-export const suggestion = (name: string | undefined): string => (name ? ` Did you mean ${code(name)}?` : '')
+export const suggestion = (name: string | undefined): Prose => (name ? prose` Did you mean ${code(name)}?` : '')

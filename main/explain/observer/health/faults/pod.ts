@@ -26,6 +26,7 @@ import { kubeletFault } from './node.ts'
 import { heldKubeletFault } from './stopped.ts'
 import { componentDeclarations } from '../../../../../preload/contract/components.ts'
 import { nearestName } from '../../../../api/machinery/nearest-name.ts'
+import { prose, type Prose } from '../../../../text/marked-text.ts'
 import { runEnd } from '../../../diagnosis/judges/container.ts'
 import { isField } from '../facts/file-fields.ts'
 import { nodeFile, systemObject } from '../facts/sources.ts'
@@ -96,11 +97,11 @@ function manifestFault(instance: PlacedInstance, manifest: string, since: number
   const error = node.manifests.errorOf(manifest)
   const [cause, next] = error
     ? [
-        `The manifest ${titleOf({ target })} is invalid: ${code(error.message)}`,
+        prose`The manifest ${titleOf({ target })} is invalid: ${code(error.message)}`,
         step('Read the kubelet’s log', kubeletLogAbout(node, 'manifest')),
       ]
     : [
-        `The manifest ${code(target.path)} is missing on ${code(node.spec.name)}, so the kubelet does not run that static pod.`,
+        prose`The manifest ${code(target.path)} is missing on ${code(node.spec.name)}, so the kubelet does not run that static pod.`,
         step('List the manifests of the static pods', onNode(node, 'ls', folderOf(node))),
       ]
   return { ...down('cannot-start', since, cause, next), suspects: [{ target }] }
@@ -110,7 +111,7 @@ function pullFault(context: HealthContext, instance: PlacedInstance, since: numb
   const failure = containersOf(instance).length === 0 && podFailure(context, instance, 'pull')
   if (!failure) return undefined
   const image = code(instance.pod?.spec?.containers[0]?.image ?? '')
-  const cause = `${subjectOf(instance)} cannot start, because its image ${image} cannot be pulled.${suggestion(failure.similar?.[0])}`
+  const cause = prose`${subjectOf(instance)} cannot start, because its image ${image} cannot be pulled.${suggestion(failure.similar?.[0])}`
   const suspects = suspectsOf(findSetting(context, instance, 'spec.containers[0].image'))
   return { ...down('image', since, cause, askKubelet(instance)), suspects }
 }
@@ -122,9 +123,11 @@ function blameCommand(context: HealthContext, instance: PlacedInstance): Blame |
   const place = findSetting(context, instance, 'spec.containers[0].command[0]')
   const { process } = componentDeclarations[instance.component]
   const name = place?.value.split('/').at(-1)
-  if (name !== process) return blameOn(place, `, but the command must be ${code(process)}.`)
+  if (name !== process) return blameOn(place, prose`, but the command must be ${code(process)}.`)
   const image = findSetting(context, instance, 'spec.containers[0].image')
-  return image?.value.includes(process) ? undefined : blameOn(image, `, which is not an image of ${code(process)}.`)
+  return image?.value.includes(process)
+    ? undefined
+    : blameOn(image, prose`, which is not an image of ${code(process)}.`)
 }
 
 const blameMemory = (context: HealthContext, instance: PlacedInstance): Blame | undefined =>
@@ -138,7 +141,7 @@ function exitFault(context: HealthContext, instance: PlacedInstance, container: 
   const subject = subjectOf(instance)
   const isShort = !startedAt || finishedAt - startedAt < startMs
   const summary = config.attempt > 0 && isShort ? 'crash-looping' : undefined
-  const fault = (cause: string | Quote, next: Fault['next']): Fault => down('exits', since, cause, next, summary)
+  const fault = (cause: Prose | Quote, next: Fault['next']): Fault => down('exits', since, cause, next, summary)
   const inspect = step(
     'Inspect the container',
     instance.manifest
@@ -151,14 +154,17 @@ function exitFault(context: HealthContext, instance: PlacedInstance, container: 
   const end = runEnd(container, stopping ? ['stopped'] : [])
   if (end === 'out-of-memory')
     return blamed(
-      { ...fault(`${subject} ran out of memory and was killed (${code(reason)}).`, inspect), code: 'out-of-memory' },
+      {
+        ...fault(prose`${subject} ran out of memory and was killed (${code(reason)}).`, inspect),
+        code: 'out-of-memory',
+      },
       blameMemory(context, instance),
     )
   const lines = containerLines(log).filter(({ time }) => finishedAt - time < startMs)
   if (end === 'not-started')
     return blamed(
       {
-        ...fault(quoting(`${subject} cannot start`, message.replace(/^.*(?=exec: )/, '')), inspect),
+        ...fault(quoting(prose`${subject} cannot start`, message.replace(/^.*(?=exec: )/, '')), inspect),
         code: 'cannot-start',
       },
       blameCommand(context, instance),
@@ -168,16 +174,16 @@ function exitFault(context: HealthContext, instance: PlacedInstance, container: 
   const line = lines.findLast(({ level }) => level === 'error') ?? (isShort ? lines.at(-1) : undefined)
   if (!line || end === 'stopped')
     return fault(
-      `${subject} was ${stopping ? 'stopped' : 'killed'} (exit code ${exitCode}). The kubelet will restart it after a back-off delay.`,
+      prose`${subject} was ${stopping ? 'stopped' : 'killed'} (exit code ${exitCode}). The kubelet will restart it after a back-off delay.`,
       inspect,
     )
   const error = errorText(line).replace(/^Error: /, '')
   if (failure?.cause?.reason === 'lost-lease')
     return fault(
-      `${subject} could not renew its leader Lease, so it exited. The kubelet will restart it after a back-off delay.`,
+      prose`${subject} could not renew its leader Lease, so it exited. The kubelet will restart it after a back-off delay.`,
       readLog(context, instance),
     )
-  const symptom = fault(quoting(`${subject} has exited`, error), readLog(context, instance))
+  const symptom = fault(quoting(prose`${subject} has exited`, error), readLog(context, instance))
   return blamed(
     symptom,
     blameExit(context, instance, failure) ?? (failure ? undefined : blameCommand(context, instance)),
@@ -200,7 +206,7 @@ function stuckFault(
     const settings = settingsOf(context.cluster, kubelet)
     const folder = staticPodPathOf(context.cluster, kubelet)
     if (folder !== folderOf(node)) {
-      const cause = `The kubelet on ${code(node.spec.name)} does not read the manifests in ${code(folderOf(node))}, because its ${code('staticPodPath')} is ${folder ? code(folder) : 'not set'}.`
+      const cause = prose`The kubelet on ${code(node.spec.name)} does not read the manifests in ${code(folderOf(node))}, because its ${code('staticPodPath')} is ${folder ? code(folder) : 'not set'}.`
       const config = valueOf(settings, '--config') ?? '/var/lib/kubelet/config.yaml'
       const next = step('Check the kubelet’s configuration', onNode(node, 'grep', 'staticPodPath', config))
       const place = findSetting(context, kubelet, '--pod-manifest-path', 'staticPodPath')
@@ -219,7 +225,7 @@ function stuckFault(
     if (cutOff) return stoppedBy(kubelet, cutOff)
   }
   if (container?.state === 'running') {
-    const cause = `The container of ${subject} runs ${code(container.command[0] ?? '')} from ${code(container.config.image)}, but the component has not started.`
+    const cause = prose`The container of ${subject} runs ${code(container.command[0] ?? '')} from ${code(container.config.image)}, but the component has not started.`
     return context.now - container.startedAt < 30_000
       ? 'starting'
       : blamed(down('cannot-start', since, cause, readLog(context, instance)), blameCommand(context, instance), [
@@ -230,7 +236,7 @@ function stuckFault(
   const error = worker?.obstacle ?? worker?.lastError
   // After a repair, the time without a container counts from the manifest's change.
   if (manifest && context.now - node.manifests.changedAt < 10_000) return 'starting'
-  const cause = quoting(`The kubelet has not started ${subject}`, error)
+  const cause = quoting(prose`The kubelet has not started ${subject}`, error)
   const blame = blameSetup(context, instance) ?? blameRequests(context, instance)
   const fault = blamed(down('cannot-start', since, cause, askKubelet(instance)), blame, [
     'the kubelet and the container runtime are running',
@@ -243,7 +249,7 @@ function blameSetup(context: HealthContext, instance: PlacedInstance): Blame | u
   const failure = podFailure(context, instance, 'setup')
   if (failure?.reason === 'missing-object' && failure.kind === 'ConfigMap')
     return {
-      headline: `ConfigMap ${code(failure.name)} does not exist.`,
+      headline: prose`ConfigMap ${code(failure.name)} does not exist.`,
       suspects: [{ target: systemObject('ConfigMap', failure.name) }],
     }
   const volumes = instance.pod?.spec?.volumes
@@ -254,16 +260,22 @@ function blameSetup(context: HealthContext, instance: PlacedInstance): Blame | u
     (field) => isField(field, 'volumeMounts.name') && !names.includes(field.value),
   )
   if (mount)
-    return blameOn(mount, `, but the pod has no volume of that name.${suggestion(nearestName(mount.value, names))}`)
+    return blameOn(
+      mount,
+      prose`, but the pod has no volume of that name.${suggestion(nearestName(mount.value, names))}`,
+    )
   if (failure?.reason !== 'host-path') return undefined
   const at = `spec.volumes[${names.indexOf(failure.volume ?? '')}].hostPath`
   const [path, type] = [findSetting(context, instance, `${at}.path`), findSetting(context, instance, `${at}.type`)]
   if (!path) return undefined
   if (type && findFile(instance.node, path.value))
-    return { headline: `${type.says}, but ${code(path.value)} is not of that type.`, suspects: suspectsOf(type, path) }
+    return {
+      headline: prose`${type.says}, but ${code(path.value)} is not of that type.`,
+      suspects: suspectsOf(type, path),
+    }
   const advice = suggestion(nearestPath(instance.node, path.value))
   return {
-    headline: `${path.says}, but that path does not exist on the node.${advice}`,
+    headline: prose`${path.says}, but that path does not exist on the node.${advice}`,
     suspects: [path.suspect, { target: nodeFile(instance.node, path.value) }],
   }
 }

@@ -1,5 +1,6 @@
 import type { ProbeView } from '../../../../../preload/contract/topics/node.ts'
 import { runtimeState } from '../../../../node/runtime/state.ts'
+import { prose } from '../../../../text/marked-text.ts'
 import { folderOf } from '../facts/cluster.ts'
 import { onNode } from '../facts/commands.ts'
 import { containersOf, podKey, type PlacedInstance } from '../facts/instances.ts'
@@ -37,7 +38,7 @@ export function probeFault(context: HealthContext, instance: PlacedInstance): Fa
   const startedAt = containersOf(instance)[0]?.startedAt ?? context.now
   if (!probe || (probe.lastAt ?? 0) - Math.max(startedAt, context.disturbedAt) < 20_000) return undefined
   const cause = quoting(
-    `${subjectOf(instance)} fails its ${probe.type} probe`,
+    prose`${subjectOf(instance)} fails its ${probe.type} probe`,
     probe.lastOutput.replace(/^Get ".*?": /, ''),
   )
   const next = instance.manifest
@@ -73,11 +74,11 @@ function blameProbe(context: HealthContext, instance: PlacedInstance, { type }: 
   const served = Number(/\d+$/.exec(setting?.value ?? '')?.[0] ?? usual)
   if (setting && served !== usual && served !== Number(port.value))
     return {
-      headline: `${setting.says}, but the component’s probes call port ${code(port.value)}.`,
+      headline: prose`${setting.says}, but the component’s probes call port ${code(port.value)}.`,
       suspects: suspectsOf(setting, port),
     }
   if (served !== Number(port.value))
-    return blameOn(port, `, but the component listens on port ${code(served)}.`, String(served))
+    return blameOn(port, prose`, but the component listens on port ${code(served)}.`, String(served))
   const failure = podFailure(context, instance, type)
   if (failure?.reason === 'status' && failure.status === 404)
     return blameOn(field('path'), ', but the component does not serve that path.')
@@ -92,7 +93,7 @@ function blameProbe(context: HealthContext, instance: PlacedInstance, { type }: 
   if (!isOwn) return blameOn(host, ', which is not an address of the node.')
   return (
     bound && {
-      headline: `${bound.says}, but the component’s probes call ${code(host.value)}.`,
+      headline: prose`${bound.says}, but the component’s probes call ${code(host.value)}.`,
       suspects: suspectsOf(bound, host),
     }
   )
@@ -112,8 +113,8 @@ function blamePlugin(
   const line = corefileLine(context, instance, ([name]) => name === plugin)
   if (!line)
     return {
-      headline: `${titleOf(source)} has no ${code(plugin)} plugin, which the probe needs.`,
+      headline: prose`${titleOf(source)} has no ${code(plugin)} plugin, which the probe needs.`,
       suspects: [wholeFile(source)],
     }
-  return /:\d+/.test(line.value) ? blameOn(line, `, but the probe calls port ${code(port)}.`) : undefined
+  return /:\d+/.test(line.value) ? blameOn(line, prose`, but the probe calls port ${code(port)}.`) : undefined
 }

@@ -9,6 +9,7 @@ import { failureSince } from './exit-causes.ts'
 import { code, subjectOf, withCause, type HealthContext, type Fault } from './fault.ts'
 import { titleOf, workloadOf } from './places.ts'
 import { commandText } from '../../../../text/shell-command.ts'
+import { prose } from '../../../../text/marked-text.ts'
 
 /** The instance that reads the file, which need not be the one that fails. */
 export function readerOf(
@@ -107,7 +108,7 @@ export function withRestart(context: HealthContext, instance: PlacedInstance, fa
     return {
       ...withCause(
         fault,
-        `The unit files of ${subject} have changed, but systemd uses the old ones until you run ${code('systemctl daemon-reload')}.`,
+        prose`The unit files of ${subject} have changed, but systemd uses the old ones until you run ${code('systemctl daemon-reload')}.`,
       ),
       next: restartStep(context, instance, instance.node.systemd.status(unit).declaration.path) ?? fault.next,
       suspects: undefined,
@@ -121,7 +122,7 @@ export function withRestart(context: HealthContext, instance: PlacedInstance, fa
   if (!next && !instance.launch) return fault
   return {
     ...fault,
-    cause: `${titleOf({ target })} has changed, but ${subject} reads it only when it starts. Restart the component to apply the change.`,
+    cause: prose`${titleOf({ target })} has changed, but ${subject} reads it only when it starts. Restart the component to apply the change.`,
     next: next ?? fault.next,
     quote: undefined,
     suspects: undefined,

@@ -1,4 +1,5 @@
 import { loopsOf } from '../../../../api/client/loop/registry.ts'
+import { prose } from '../../../../text/marked-text.ts'
 import { onNode } from '../facts/commands.ts'
 import { containersOf, runningProcess, type PlacedInstance } from '../facts/instances.ts'
 import { code, down, step, subjectOf, type Fault } from './fault.ts'
@@ -18,8 +19,8 @@ export function frozenFault(instance: PlacedInstance): Fault | undefined {
   const { component, node } = instance
   const since = frozenSince(instance)
   if (since === undefined) return undefined
-  const subject = `${component === 'dns' ? 'CoreDNS' : code(instance.process)} on ${code(node.spec.name)}`
-  const cause = `${subject} was frozen by the signal ${code('SIGSTOP')}. It does nothing until it gets ${code('SIGCONT')} or is killed.`
+  const subject = prose`${component === 'dns' ? 'CoreDNS' : code(instance.process)} on ${code(node.spec.name)}`
+  const cause = prose`${subject} was frozen by the signal ${code('SIGSTOP')}. It does nothing until it gets ${code('SIGCONT')} or is killed.`
   const next = step(
     'Look for the process with state T, which means stopped',
     onNode(node, 'ps', '-eo', 'pid,stat,comm'),
@@ -36,7 +37,7 @@ export function frozenFault(instance: PlacedInstance): Fault | undefined {
 export function heldKubeletFault(instance: PlacedInstance, since: number): Fault | undefined {
   const { machine, spec } = instance.node
   if (!loopsOf(machine.kernel).holds.has(`kubelet/${spec.name}`)) return undefined
-  const cause = `${subjectOf(instance)} cannot start, because the debugger is holding the kubelet on ${code(spec.name)}.`
+  const cause = prose`${subjectOf(instance)} cannot start, because the debugger is holding the kubelet on ${code(spec.name)}.`
   return down(
     'debugger',
     since,

@@ -12,6 +12,7 @@ import { titleOf } from '../faults/places.ts'
 import { readerOf, rereadCommands } from '../faults/reread.ts'
 import { changesOf, hunksOf, revertingScript, shown, type Hunk } from './line-edits.ts'
 import { namesChange } from '../../../../api/machinery/changed-words.ts'
+import { prose } from '../../../../text/marked-text.ts'
 
 const fieldsMax = 20
 const restoredMax = 8_192
@@ -213,7 +214,7 @@ const isOneField = (steps: readonly Step[]): boolean =>
 
 /** Whether the fault names what a step changed: a field, or a word that came or went. */
 function isNamedIn(fault: Fault, step: Step): boolean {
-  const cause = `${fault.cause} ${fault.consequence ?? ''} ${fault.error ?? ''}`
+  const cause = prose`${fault.cause} ${fault.consequence ?? ''} ${fault.error ?? ''}`
   return fieldsOf(step).some(
     ({ path, before = '', after = '' }) =>
       namesChange(cause, before, after) || cause.includes(path.replace(/^.*\.|\[\d+\]$/g, '')),
@@ -252,7 +253,7 @@ function withOwnChange(
   return {
     ...withCause(
       fault,
-      `${code(only.path)} was changed in ${titleOf(change)}, and the component has not worked since then.`,
+      prose`${code(only.path)} was changed in ${titleOf(change)}, and the component has not worked since then.`,
     ),
     suspects: [{ target: change.target, field: only.path, value: only.after }],
     history,

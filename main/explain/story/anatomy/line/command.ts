@@ -7,7 +7,7 @@ import { adviceFor } from '../../../../node-commands/host/missing-tools.ts'
 import { manualIndex } from '../../../../programs/lib/manual-index.ts'
 import { baseName } from '../../../../node/runtime/files/path.ts'
 import { builtinIndex } from '../../../../programs/shell/builtins/builtin-index.ts'
-import { code } from '../../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../../text/marked-text.ts'
 import type { Outcome } from '../arguments.ts'
 import { partsOf } from '../parts.ts'
 import { treeOf } from '../trees.ts'
@@ -47,7 +47,7 @@ const wrappers = new Map<string, readonly string[]>([
 const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
 /** `input` names the objects of the here-document that the command reads. */
-export function explainCommand(line: LineScope, typed: readonly LineWord[], input: readonly string[]): Explained {
+export function explainCommand(line: LineScope, typed: readonly LineWord[], input: readonly Prose[]): Explained {
   const parts: ExplainedPart[] = []
   const expanded = new Set<string>()
   let words = typed
@@ -83,7 +83,7 @@ function unread(line: LineScope, words: readonly LineWord[], help = 'An argument
   return placed(line, words, [{ words: words.map(({ value }) => value), role: 'unread', label: '', help }])
 }
 
-function explainProgram(line: LineScope, words: readonly LineWord[], input: readonly string[]): Explained {
+function explainProgram(line: LineScope, words: readonly LineWord[], input: readonly Prose[]): Explained {
   line.count(words)
   const [first, ...rest] = words
   if (!first) return { parts: [], effect: reads }
@@ -132,7 +132,7 @@ function explainProgram(line: LineScope, words: readonly LineWord[], input: read
 
 function explainWrapped(line: LineScope, wrapper: string, words: readonly LineWord[], operand = ''): Explained {
   if (words.length === 0) {
-    if (wrapper === 'ssh' && operand) return { parts: [], effect: changes(`Opens a shell on ${code(operand)}`) }
+    if (wrapper === 'ssh' && operand) return { parts: [], effect: changes(prose`Opens a shell on ${code(operand)}`) }
     return { parts: [], effect: wrapper === 'env' ? reads : unknownEffectOf(wrapper) }
   }
   // These join the words, and give them to a second shell.
@@ -141,9 +141,12 @@ function explainWrapped(line: LineScope, wrapper: string, words: readonly LineWo
     return { parts: unread(line, words, 'The command line to run'), effect: unknownEffectOf(wrapper) }
   const { parts, effect } = explainProgram(line, words, [])
   if (wrapper === 'xargs' && effect.kind === 'reads' && effect.text === '')
-    return { parts, effect: unknown(`${code('xargs')} adds words from its input, which are not known before it runs`) }
+    return {
+      parts,
+      effect: unknown(prose`${code('xargs')} adds words from its input, which are not known before it runs`),
+    }
   const isRemote = wrapper === 'ssh' && effect.kind !== 'reads'
-  return { parts, effect: isRemote ? { ...effect, text: `On ${code(operand)}: ${effect.text}` } : effect }
+  return { parts, effect: isRemote ? { ...effect, text: prose`On ${code(operand)}: ${effect.text}` } : effect }
 }
 
 function explainTool(

@@ -1,22 +1,22 @@
 import type { LineEffect } from '../../../../../preload/contract/anatomy.ts'
-import { code } from '../../../../text/marked-text.ts'
+import { code, joined, prose, type Prose } from '../../../../text/marked-text.ts'
 
 export const reads: LineEffect = { kind: 'reads', text: '' }
 
-export const changes = (text: string): LineEffect => ({ kind: 'changes', text: `${text}.` })
+export const changes = (text: Prose): LineEffect => ({ kind: 'changes', text: prose`${text}.` })
 
-export const unknown = (text: string): LineEffect => ({ kind: 'unknown', text: `${text}.` })
+export const unknown = (text: Prose): LineEffect => ({ kind: 'unknown', text: prose`${text}.` })
 
 export const unknownEffectOf = (name: string): LineEffect =>
-  unknown(`Orrery cannot tell what ${code(name)} changes before it runs`)
+  unknown(prose`Orrery cannot tell what ${code(name)} changes before it runs`)
 
 const namedMax = 4
 
 /** Joins the first few items, and counts the rest. */
-export function listed(items: readonly string[]): string {
+export function listed(items: readonly Prose[]): Prose {
   const shown =
     items.length > namedMax ? [...items.slice(0, namedMax - 1), `${items.length - namedMax + 1} more`] : items
-  return shown.length > 1 ? `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}` : shown.join('')
+  return shown.length > 1 ? prose`${joined(shown.slice(0, -1), ', ')} and ${shown.at(-1)}` : joined(shown, '')
 }
 
 /** Makes a lookup from a table whose keys list several names, with commas between them. */

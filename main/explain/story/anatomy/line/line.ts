@@ -3,7 +3,7 @@ import { forEachChild, type Command, type ParsedScript, type Redirection, type S
 import type { LineAnatomy, LineEffect, ExplainedPart } from '../../../../../preload/contract/anatomy.ts'
 import type { TextMask } from '../../../../api/machinery/masking/text-mask.ts'
 import { parseJoined } from '../../../../programs/shell/syntax/joined-substitutions.ts'
-import { code } from '../../../../text/marked-text.ts'
+import { code, joined, prose, type Prose } from '../../../../text/marked-text.ts'
 import { explainCommand, placed, type LineScope } from './command.ts'
 import { changes, unknown } from './effects.ts'
 import { explainRedirection, objectsIn, operatorParts, shellPart } from './syntax.ts'
@@ -37,7 +37,7 @@ function anatomyOf(earlier: string, typed: string, names: ShellNames, mask: Text
   const effects = [...new Map(walk.effects.map((effect) => [effect.text, effect])).values()]
   const others = effects.filter(({ kind }) => kind !== 'reads')
   const remarks = effects.map((effect) => effect.text).filter(Boolean)
-  const onlyReads: LineEffect = { kind: 'reads', text: remarks.join(' ') || 'It only reads, and changes nothing.' }
+  const onlyReads: LineEffect = { kind: 'reads', text: joined(remarks, ' ') || 'It only reads, and changes nothing.' }
   const remark = parts.length > partsMax ? `Only the first ${partsMax} parts are listed.` : walk.remark
   return {
     parts: parts
@@ -97,7 +97,7 @@ class LineWalk {
   }
 
   /** `isCertain` is true if the node runs in this shell whatever the commands before it do. */
-  #visit(node: SyntaxNode, taken: (readonly [number, number])[], isCertain: boolean, input: string[] = []): void {
+  #visit(node: SyntaxNode, taken: (readonly [number, number])[], isCertain: boolean, input: Prose[] = []): void {
     const header = (end: number, help: string): void => {
       taken.push([node.pos, end])
       const text = this.#line.mask(this.#line.text.slice(node.pos, end).trim())
@@ -151,7 +151,11 @@ class LineWalk {
         this.#functions.add(node.name.value)
         const { length } = this.effects
         this.#visit(node.body, taken, false)
-        this.effects.splice(length, Infinity, changes(`Defines the function ${code(node.name.value)} in this shell`))
+        this.effects.splice(
+          length,
+          Infinity,
+          changes(prose`Defines the function ${code(node.name.value)} in this shell`),
+        )
         return
       }
       default:
@@ -199,13 +203,13 @@ class LineWalk {
 }
 
 /** The objects in a command's here-document, or undefined if it reads its input from elsewhere. */
-function hereObjects({ redirects }: Command): string[] | undefined {
+function hereObjects({ redirects }: Command): Prose[] | undefined {
   const input = redirects.findLast(({ operator }) => operator.startsWith('<'))
   return input && (input.type === 'HereDoc' ? objectsIn(input) : [])
 }
 
 /** The objects that `cat <<EOF` passes on. */
-function catInput(node: SyntaxNode | undefined): string[] {
+function catInput(node: SyntaxNode | undefined): Prose[] {
   const isCat = node?.type === 'Command' && node.name?.value === 'cat' && node.args.length === 0
   return (isCat && hereObjects(node)) || []
 }

@@ -2,7 +2,7 @@
 import type { HereDoc, Redirection } from 'unbash'
 import { parseAllDocuments } from 'yaml'
 import type { LineEffect, ExplainedPart } from '../../../../../preload/contract/anatomy.ts'
-import { code, unmarked } from '../../../../text/marked-text.ts'
+import { code, prose, unmarked, type Prose } from '../../../../text/marked-text.ts'
 import { byName, changes, listed, reads } from './effects.ts'
 
 const meanings = byName({
@@ -49,13 +49,13 @@ export function operatorParts(text: string, offset: number): ExplainedPart[] {
 }
 
 /** Names the Kubernetes objects in a here-document. Empty unless every document is one. */
-export function objectsIn({ body }: HereDoc): string[] {
+export function objectsIn({ body }: HereDoc): Prose[] {
   if (!/\bkind"?:/.test(body.text)) return []
   const documents = parseAllDocuments(body.text).filter((document) => document.contents?.toString() !== 'null')
   const objects = documents.flatMap((document) => {
     const [kind, name] = [document.get('kind'), document.getIn(['metadata', 'name'])]
     const isObject = document.errors.length === 0 && typeof kind === 'string' && typeof name === 'string'
-    return isObject && /^\w+$/.test(kind) ? `${kind} ${code(name)}` : []
+    return isObject && /^\w+$/.test(kind) ? prose`${kind} ${code(name)}` : []
   })
   return objects.length === documents.length ? objects : []
 }
@@ -101,7 +101,8 @@ export function explainRedirection(node: Redirection, line: string): { parts: Ex
   if (target === '/dev/null') return only(`Discards ${stream}`)
   if (target === '' || /^\/dev\/(?:std(?:out|err)|tty)$/.test(target) || /^>\(/.test(target))
     return only(`Sends ${stream} to what follows`)
-  if (operator.endsWith('>>')) return only(`Adds ${stream} to a file`, changes(`Adds to the file ${code(target)}`))
-  if (operator === '<>') return only('Opens a file to read and write', changes(`Opens ${code(target)} for writing`))
-  return only(`Writes ${stream} to a file`, changes(`Writes the file ${code(target)}, and replaces what it held`))
+  if (operator.endsWith('>>')) return only(`Adds ${stream} to a file`, changes(prose`Adds to the file ${code(target)}`))
+  if (operator === '<>')
+    return only('Opens a file to read and write', changes(prose`Opens ${code(target)} for writing`))
+  return only(`Writes ${stream} to a file`, changes(prose`Writes the file ${code(target)}, and replaces what it held`))
 }

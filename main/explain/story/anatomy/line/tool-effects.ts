@@ -1,7 +1,7 @@
 /** What a command of kubectl, Helm, etcdctl or crictl would change. A command that is not listed is unknown. */
 import type { CommandPart, LineEffect } from '../../../../../preload/contract/anatomy.ts'
 import { useOf, type Reading } from '../../../../api/machinery/flags/reading.ts'
-import { code } from '../../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../../text/marked-text.ts'
 import { builtInKind } from '../arguments.ts'
 import { byName, changes, listed, reads, unknown, unknownEffectOf } from './effects.ts'
 
@@ -92,7 +92,7 @@ export function toolEffect(reading: Reading, parts: readonly CommandPart[], inpu
   const folder = ['output-dir', 'output-directory', ...(name === 'kubectl kustomize' ? ['output'] : [])]
     .map((flag) => useOf(reading, flag)?.value)
     .find((value) => value && value !== '-')
-  if (folder) return changes(`Writes its output to ${code(folder)}`)
+  if (folder) return changes(prose`Writes its output to ${code(folder)}`)
   if (typeof effect !== 'string') return effect
   if (isOn('dry-run')) return { kind: 'reads', text: 'It is a dry run, so nothing is stored.' }
   if (root.name === 'kubectl' && (isOn('local') || isOn('list'))) return reads
@@ -100,9 +100,9 @@ export function toolEffect(reading: Reading, parts: readonly CommandPart[], inpu
   return changes(isOn('prune') ? `${sentence}. It also deletes matching objects that are not among those` : sentence)
 }
 
-function namespaceOf(reading: Reading, isOn: (flag: string) => boolean): string {
+function namespaceOf(reading: Reading, isOn: (flag: string) => boolean): Prose {
   const namespace = useOf(reading, 'namespace')?.value
-  return isOn('all-namespaces') ? ' in all namespaces' : namespace ? ` in namespace ${code(namespace)}` : ''
+  return isOn('all-namespaces') ? ' in all namespaces' : namespace ? prose` in namespace ${code(namespace)}` : ''
 }
 
 function objectsOf(
@@ -110,24 +110,25 @@ function objectsOf(
   parts: readonly CommandPart[],
   input: readonly string[],
   isOn: (flag: string) => boolean,
-): string {
+): Prose {
   const files = reading.flags.flatMap(({ flag, value }) =>
     value && (flag?.name === 'filename' || flag?.name === 'kustomize') ? value : [],
   )
   const ofInput = input.length > 0 ? listed(input) : 'the objects in its input'
-  if (files.length > 0) return listed(files.map((file) => (file === '-' ? ofInput : `the objects in ${code(file)}`)))
+  if (files.length > 0)
+    return listed(files.map((file) => (file === '-' ? ofInput : prose`the objects in ${code(file)}`)))
   const named = parts.filter(({ role, label }) => role === 'argument' && objectLabels.includes(label))
   const type = named.find(({ label }) => label === 'TYPE')?.words[0] ?? impliedType(reading)
   const names = named.filter(({ label }) => label !== 'TYPE').map(({ words: [word = ''] }) => word)
   const kind = type === undefined ? undefined : builtInKind(type)
   if (names.length > 0) {
-    const noun = type === undefined ? '' : `${kind?.kind ?? code(type)} `
+    const noun = type === undefined ? '' : prose`${kind?.kind ?? code(type)} `
     return listed(names.map((each) => (each.includes('/') ? code(each) : noun + code(each))))
   }
-  const plural = kind?.plural ?? (type === undefined ? 'objects' : `objects of type ${code(type)}`)
+  const plural = kind?.plural ?? (type === undefined ? 'objects' : prose`objects of type ${code(type)}`)
   const selector = useOf(reading, 'selector')?.value ?? useOf(reading, 'field-selector')?.value
-  if (selector) return `the ${plural} that match ${code(selector)}`
-  return isOn('all') ? `all ${plural}` : `the ${plural} that you name`
+  if (selector) return prose`the ${plural} that match ${code(selector)}`
+  return isOn('all') ? prose`all ${plural}` : prose`the ${plural} that you name`
 }
 
 /** The type of the object that a command such as `run` or `create secret generic` takes by name alone. */

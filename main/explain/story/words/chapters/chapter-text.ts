@@ -1,4 +1,5 @@
 /** Writes a chapter's text from its lines, and its title from its steps. */
+import { joined, type Prose } from '../../../../text/marked-text.ts'
 import { isUsers } from '../../acts/event.ts'
 import { who, whom } from '../../acts/phrases.ts'
 import type { Line } from './fit.ts'
@@ -13,7 +14,7 @@ function follows(line: Line, previous: Line): boolean {
 }
 
 /** Replaces the actor with `link`, such as "Then it", if the previous line begins with the same actor. */
-function continuedText(line: Line, previous: Line | undefined, link: string): string {
+function continuedText(line: Line, previous: Line | undefined, link: string): Prose {
   const [text = ''] = line.forms
   if (!previous || !follows(line, previous)) return text
   const actor = who(line.events![0]!.actor)
@@ -34,13 +35,13 @@ function withoutRepeatedCause({ forms: [text = ''], events }: Line, previous: Li
   return `It also ${isSameVerb ? action.replace(/^\w+ \d+ (?=[A-Z])/, '$&other ') : action}`
 }
 
-export function chapterText(lines: readonly Line[]): string {
-  const texts: string[] = []
+export function chapterText(lines: readonly Line[]): Prose {
+  const texts: Prose[] = []
   for (const [index, line] of lines.entries()) {
     const link = texts.at(-1)?.startsWith('Then it') ? 'After that, it' : 'Then it'
     texts.push(withoutRepeatedCause(line, lines[index - 1]) ?? continuedText(line, lines[index - 1], link))
   }
-  return texts.join(' ')
+  return joined(texts, ' ')
 }
 
 /** Takes the title of the chapter's main step, unless another claims it. `leading` are the steps that open the chapter. */

@@ -1,6 +1,7 @@
 /** Makes a story's chapters from its sections, in the room that the panel has. */
 import type { Chapter } from '../../../../../preload/contract/story.ts'
 import { sentencesOf } from '../../../../text/sentences.ts'
+import { joined, prose, type Prose } from '../../../../text/marked-text.ts'
 import { memo } from '../../../objects/memo.ts'
 import type { Section } from '../../fold/outline.ts'
 import { mainEvents } from '../../fold/parts.ts'
@@ -83,7 +84,7 @@ function withoutRepeats(chapters: readonly (readonly Line[])[], sections: readon
   const firsts = new Map<string, Line>()
   for (const [index, lines] of chapters.entries())
     for (const line of lines) {
-      const key = `${episodeOf(sections[index]!)} ${line.topic ?? line.forms[0] ?? ''}`
+      const key = prose`${episodeOf(sections[index]!)} ${line.topic ?? line.forms[0] ?? ''}`
       if (!firsts.has(key)) firsts.set(key, line)
     }
   const kept = new Set(firsts.values())
@@ -92,15 +93,15 @@ function withoutRepeats(chapters: readonly (readonly Line[])[], sections: readon
 
 /** Gives the cause of a row of failed connections once. */
 function withoutRepeatedObstacles(chapters: readonly (readonly Line[])[]): Line[][] {
-  let lastCause = ''
+  let lastCause: Prose = ''
   return chapters.map((lines) =>
     lines.map((line) => {
       if (line.events?.[0]?.act.type !== 'blocked') return line
       const [failure, ...rest] = sentencesOf(line.forms[0]!)
-      const cause = rest.join(' ')
+      const cause = joined(rest, ' ')
       const isRepeated = cause !== '' && cause === lastCause
       lastCause = cause
-      return isRepeated ? { ...line, forms: [`${failure} The cause was the same.`] } : line
+      return isRepeated ? { ...line, forms: [prose`${failure} The cause was the same.`] } : line
     }),
   )
 }

@@ -1,6 +1,6 @@
 import { commandStepKey, type Chapter, type StoryStep } from '../../../../../preload/contract/story.ts'
 import { counted } from '../../../../api/client/loop/wording.ts'
-import { code } from '../../../../text/marked-text.ts'
+import { code, joined, prose, type Prose } from '../../../../text/marked-text.ts'
 import type { Command } from '../../../observer/history/command.ts'
 import type { Selection } from '../../../observer/history/selection.ts'
 import { processOf } from '../../../../../preload/contract/process-id.ts'
@@ -29,7 +29,7 @@ export function withCommand(
   if (!program || command.startedAt > at) return chapters
   const hasEnded = command.start ? command.exitCode !== undefined && command.endedAt <= at : command.lastRequestAt <= at
   const failed = hasEnded && command.failed
-  const step = (key: string, title: string, sentence: string, time: number): StoryStep => ({
+  const step = (key: string, title: string, sentence: Prose, time: number): StoryStep => ({
     key,
     type: key,
     actor: program,
@@ -52,7 +52,7 @@ export function withCommand(
   })
   const hasRequestCount = !partial && (sent.length > 0 || (hasEnded && apiClients.has(program)))
   const sentences = [outcomeText(command, program, hasEnded), hasRequestCount ? requestsText(command, sent) : '']
-  const opening = step(commandStepKey, 'Command', sentences.join(' ').trim(), command.startedAt)
+  const opening = step(commandStepKey, 'Command', joined(sentences, ' ').trim(), command.startedAt)
 
   const own = new Set(sent.map(({ request }) => request.span.id))
   const isOwn = ({ spanId, actor }: StoryStep): boolean => own.has(spanId) || actor === program
@@ -61,7 +61,7 @@ export function withCommand(
   const isFailureShown =
     chapters.length === 0 || chapters.some(({ steps }) => steps.some((each) => each.failed && isOwn(each)))
   if (!failed || !command.start || isFailureShown) return opened
-  const sentence = `${commandName(command)} ends with exit code ${command.exitCode}.`
+  const sentence = prose`${commandName(command)} ends with exit code ${command.exitCode}.`
   const exit = step('exit', `Exit code ${command.exitCode}`, sentence, command.endedAt)
   const place = opened.findLastIndex((each) => isOwn(each) || each.time <= command.endedAt) + 1
   return opened.toSpliced(place, 0, asChapter(exit))
@@ -69,14 +69,14 @@ export function withCommand(
 
 const asChapter = (step: StoryStep): Chapter => ({ ...step, key: `c-${step.key}`, steps: [step] })
 
-function outcomeText(command: Command, program: string, hasEnded: boolean): string {
+function outcomeText(command: Command, program: string, hasEnded: boolean): Prose {
   const { start, exitCode, failed } = command
   const [title, machine] = [commandName(command), code(command.machine)]
   if (!start && program === 'window') return 'This window acted as a client of the API server.'
-  if (!start) return `${title} ran outside the lab’s terminal, so Orrery knows only the requests that it sent.`
-  if (!hasEnded) return `${title} is running on ${machine}.`
-  if (failed) return `${title} failed on ${machine} with exit code ${exitCode}.`
-  return exitCode === 0 ? `${title} succeeded on ${machine}.` : `${title} was interrupted on ${machine}.`
+  if (!start) return prose`${title} ran outside the lab’s terminal, so Orrery knows only the requests that it sent.`
+  if (!hasEnded) return prose`${title} is running on ${machine}.`
+  if (failed) return prose`${title} failed on ${machine} with exit code ${exitCode}.`
+  return exitCode === 0 ? prose`${title} succeeded on ${machine}.` : prose`${title} was interrupted on ${machine}.`
 }
 
 function requestsText(command: Command, sent: readonly UserRequest[]): string {

@@ -1,5 +1,5 @@
 /** Shortens a story's chapters until they fit, the least important words first. */
-import { unmarked } from '../../../../text/marked-text.ts'
+import { unmarked, type Prose } from '../../../../text/marked-text.ts'
 import type { StoryEvent } from '../../acts/event.ts'
 
 /**
@@ -12,7 +12,7 @@ export type Rank = (typeof ranks)[keyof typeof ranks]
 /** A part of a chapter's text. */
 export interface Line {
   /** The longest first. */
-  readonly forms: readonly string[]
+  readonly forms: readonly Prose[]
   readonly rank: Rank
   readonly isDiagnosis: boolean
   /** Set if the line describes only one actor's events. */
@@ -30,12 +30,12 @@ export interface Room {
 const wordLengthMax = 24
 const averageWordLength = 6
 
-const wordsIn = (text: string): string[] => unmarked(text).split(/\s+/).filter(Boolean)
+const wordsIn = (text: Prose): string[] => unmarked(text).split(/\s+/).filter(Boolean)
 
-export const wordCount = (text: string): number => wordsIn(text).length
+export const wordCount = (text: Prose): number => wordsIn(text).length
 
 /** Measures the room that a text takes in the panel, in words of average length. */
-export const roomOf = (text: string): number =>
+export const roomOf = (text: Prose): number =>
   wordsIn(text).reduce(
     (sum, { length }) => sum + (length > wordLengthMax ? Math.ceil(length / averageWordLength) : 1),
     0,
@@ -60,7 +60,7 @@ const cuts: readonly (readonly ['shorten' | 'drop', Rank])[] = [
   ['shorten', ranks.cause],
 ]
 
-const textOf = ({ line, form }: Slot): string => (form === 'dropped' ? '' : (line.forms[form] ?? ''))
+const textOf = ({ line, form }: Slot): Prose => (form === 'dropped' ? '' : (line.forms[form] ?? ''))
 
 /** Chooses a form for each line of a story, or drops the line. */
 class Fitting {

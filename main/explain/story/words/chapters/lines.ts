@@ -1,5 +1,5 @@
 /** Turns each chapter's steps into the lines of its text. */
-import { firstSentence } from '../../../../text/marked-text.ts'
+import { firstSentence, prose, type Prose } from '../../../../text/marked-text.ts'
 import { isDeciding } from '../../acts/deciding.ts'
 import { isUsers, type StoryEvent } from '../../acts/event.ts'
 import { placementText } from '../../acts/writes.ts'
@@ -17,15 +17,15 @@ export type LineOptions = MentionOptions & RankOptions
 /** The most lines that one chapter has, unless more of them give the reason for a fault or a long wait. */
 const linesMax = 3
 
-function allForms({ words, group: { shown } }: WordedStep, everyStep: boolean): readonly string[] {
+function allForms({ words, group: { shown } }: WordedStep, everyStep: boolean): readonly Prose[] {
   const forms = words.forms ?? [words.sentence]
   const isUsersWrite = shown.act === shown.write?.effect && isUsers(shown)
   if (!everyStep || !isUsersWrite) return forms
-  return [`The API server accepts the request, and etcd stores the change. ${forms[0] ?? ''}`.trim()]
+  return [prose`The API server accepts the request, and etcd stores the change. ${forms[0] ?? ''}`.trim()]
 }
 
 /** Shortens a step whose reason already stands under the heading. The step gets no line if nothing else is left of it. */
-function citedForms(step: WordedStep, forms: readonly string[]): readonly string[] {
+function citedForms(step: WordedStep, forms: readonly Prose[]): readonly Prose[] {
   const { shown } = step.group
   const givesUp = shown.act.type === 'decided' && shown.act.decision.type === 'gives-up' && shown.actor !== 'helm'
   const isDispensable = !isMain(step) || shown.act.type === 'resumed' || isUsers(shown)
@@ -44,7 +44,7 @@ function needsReason({ group: { shown } }: WordedStep, rank: Rank): boolean {
   return type === 'keeps' || (type === 'waits' && rank <= ranks.normal)
 }
 
-function formsOf(step: WordedStep, rank: Rank, { everyStep, cited }: LineOptions): readonly string[] {
+function formsOf(step: WordedStep, rank: Rank, { everyStep, cited }: LineOptions): readonly Prose[] {
   const forms = allForms(step, everyStep)
   if (isCited(step, cited)) return citedForms(step, forms)
   if (forms.length <= 1) return forms

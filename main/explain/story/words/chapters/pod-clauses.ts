@@ -3,7 +3,7 @@ import { capitalized } from '../../../../../preload/contract/letter-case.ts'
 import { machineOf } from '../../../../../preload/contract/process-id.ts'
 import type { ObjectKey } from '../../../../../preload/contract/topics/records.ts'
 import { proseList } from '../../../../api/machinery/prose-list.ts'
-import { code } from '../../../../text/marked-text.ts'
+import { code, joined, prose, type Prose } from '../../../../text/marked-text.ts'
 import { objectsText } from '../../acts/phrases.ts'
 import { isOneOf } from '../../outcome/rule.ts'
 import { ranks, type Line } from './fit.ts'
@@ -14,25 +14,25 @@ type Pods = ReadonlySet<ObjectKey>
 interface Sentence {
   /** The pods, if all the clauses are about them. Otherwise each clause names its own actor. */
   readonly subject?: string
-  readonly clauses: string[]
+  readonly clauses: Prose[]
 }
 
 const podsOf = ({ group }: WordedStep): Pods =>
   new Set(group.events.flatMap(({ act, about }) => (act.type === 'endpoints' ? act.pods : about.slice(0, 1))))
 
 const includesAll = (pods: Pods, others: Pods): boolean => [...others].every((pod) => pods.has(pod))
-const inflected = (pods: Pods, [one, many]: readonly [string, string]): string => (pods.size > 1 ? many : one)
+const inflected = (pods: Pods, [one, many]: readonly [Prose, Prose]): Prose => (pods.size > 1 ? many : one)
 
-function sentenceText({ subject, clauses }: Sentence): string {
+function sentenceText({ subject, clauses }: Sentence): Prose {
   const distinct = [...new Set(clauses)]
-  if (subject) return `${capitalized(subject)} ${proseList(distinct, distinct.length)}.`
+  if (subject) return prose`${capitalized(subject)} ${proseList(distinct, distinct.length)}.`
   // Clauses with different actors are set off by commas.
-  const last = distinct.length > 1 ? `and ${distinct.at(-1)}` : distinct[0]
-  return `${capitalized([...distinct.slice(0, -1), last].join(', '))}.`
+  const last = distinct.length > 1 ? prose`and ${distinct.at(-1)}` : distinct[0]
+  return prose`${capitalized(joined([...distinct.slice(0, -1), last], ', '))}.`
 }
 
 /** Writes "The scheduler puts Pod a on n, and the runtime starts it. It joins Service web." */
-function clausesText(steps: readonly WordedStep[]): string {
+function clausesText(steps: readonly WordedStep[]): Prose {
   const sentences: Sentence[] = []
   for (const [index, step] of steps.entries()) {
     const pods = podsOf(step)
@@ -51,20 +51,20 @@ function clausesText(steps: readonly WordedStep[]): string {
       else sentences.push({ subject: areSamePods ? inflected(pods, ['it', 'they']) : name, clauses: [text] })
     }
   }
-  return sentences.map(sentenceText).join(' ')
+  return joined(sentences.map(sentenceText), ' ')
 }
 
 /** Writes the shortest form of a start: "The runtime starts Pod a on n, and it joins Service web." */
-function startText(steps: readonly WordedStep[]): string {
+function startText(steps: readonly WordedStep[]): Prose {
   const start = steps.find(({ step }) => step.variant === 'StartContainer')
   if (!start) return ''
   const pods = podsOf(start)
   const nodes = [...new Set(start.group.events.map(({ record }) => machineOf(record.process)))]
   const place = nodes.length > 1 ? `${nodes.length} nodes` : code(nodes[0])
-  const opening = `The runtime starts ${objectsText([...pods], 1)} on ${place}`
+  const opening = prose`The runtime starts ${objectsText([...pods], 1)} on ${place}`
   const last = steps.findLast((step) => 'is' in step.words.clause! && includesAll(podsOf(step), pods))?.words.clause
-  if (!last || !('is' in last)) return `${opening}.`
-  return `${opening}, and ${inflected(pods, ['it', 'they'])} ${inflected(pods, last.is)}.`
+  if (!last || !('is' in last)) return prose`${opening}.`
+  return prose`${opening}, and ${inflected(pods, ['it', 'they'])} ${inflected(pods, last.is)}.`
 }
 
 export function clausesLine(steps: readonly WordedStep[]): Line {

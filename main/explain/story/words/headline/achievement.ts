@@ -3,7 +3,7 @@ import { isRunOf } from '../../../../../preload/contract/invocation.ts'
 import { machineOf, processOf } from '../../../../../preload/contract/process-id.ts'
 import type { ObjectKey } from '../../../../../preload/contract/topics/records.ts'
 import { kindOfKey } from '../../../../api/machinery/component-record.ts'
-import { code } from '../../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../../text/marked-text.ts'
 import { lengthText } from '../../../../text/time.ts'
 import { nodeKey } from '../../../observer/history/causes.ts'
 import { gone } from '../../../observer/history/standing.ts'
@@ -19,7 +19,7 @@ import { objectHeading } from './object-heading.ts'
 import { faultReasons, observationReasons, plainReasons, type Reason } from './reasons.ts'
 
 export interface Achievement {
-  readonly title: string
+  readonly title: Prose
   /** The workload that the title is about. Without one, it is about all that the command or the fault did. */
   readonly workload?: ObjectKey | undefined
   /** It ends a wait or a problem that is older than the story. */
@@ -30,7 +30,7 @@ export interface Achievement {
   readonly reasons?: readonly Reason[]
 }
 
-const titled = (title: string | undefined): Achievement | undefined => (title ? { title } : undefined)
+const titled = (title: Prose | undefined): Achievement | undefined => (title ? { title } : undefined)
 
 /** Describes the user's edit, if it was to a workload or a pod. */
 function workloadEditHeading(outcome: StoryOutcome): string | undefined {
@@ -45,7 +45,7 @@ function leaderElected({ election, fault, events, podChanges, isUnrelated }: Sto
   const affectsUsersPods = [...podChanges.keys()].some((each) => !isUnrelated(each) && !each.includes('/kube-system/'))
   const duration = lengthText(election.time - events[0]!.time)
   return {
-    title: `${who(election.actor)} on ${code(machine)} became the leader ${isSameLeader ? 'again ' : ''}after ${duration}`,
+    title: prose`${who(election.actor)} on ${code(machine)} became the leader ${isSameLeader ? 'again ' : ''}after ${duration}`,
     reasons: [...observationReasons(election), ...plainReasons(!affectsUsersPods && 'Your applications kept running.')],
   }
 }
@@ -60,12 +60,12 @@ function processRestarted(outcome: StoryOutcome): Achievement | undefined {
   const supervisor = restart.act.type === 'called' ? 'The kubelet' : 'systemd'
   const cause = failedLiveness ? ', because its liveness probe failed' : ''
   return {
-    title: `${program} on ${code(machine)} is running again after ${lengthText(restart.time - fault.time)}`,
+    title: prose`${program} on ${code(machine)} is running again after ${lengthText(restart.time - fault.time)}`,
     reasons: [...plainReasons(`${supervisor} restarted ${program}${cause}.`), ...faultReasons(outcome)],
   }
 }
 
-function nodeRecovery(title: string, node: ObjectKey | undefined, outcome: StoryOutcome): Achievement {
+function nodeRecovery(title: Prose, node: ObjectKey | undefined, outcome: StoryOutcome): Achievement {
   return { title, isRecovery: true, unblocked: unblockedEntry(outcome)?.object === node ? node : undefined }
 }
 
@@ -91,12 +91,13 @@ function nodeChanged(outcome: StoryOutcome): Achievement | undefined {
 function faultEnded(outcome: StoryOutcome): Achievement | undefined {
   const { fault } = outcome
   if (!fault || unblockedEntry(outcome)) return undefined
-  if (hasRebooted(outcome)) return { title: `${code(machineOf(fault.record.process))} has rebooted`, isRecovery: true }
+  if (hasRebooted(outcome))
+    return { title: prose`${code(machineOf(fault.record.process))} has rebooted`, isRecovery: true }
   return fault.act.result ? { title: fault.act.result, isRecovery: true } : undefined
 }
 
 /** Puts the user's edit in front of the state that it led to, unless both are about the same workload. */
-function afterEdit(state: string, workload: ObjectKey, outcome: StoryOutcome): string {
+function afterEdit(state: string, workload: ObjectKey, outcome: StoryOutcome): Prose {
   const edit = workloadEditHeading(outcome)
   if (isEdited(outcome, workload)) return edit ?? state
   return joined(edit, 'and', state) ?? state
@@ -146,7 +147,7 @@ function staticPodsRestarted(outcome: StoryOutcome): Achievement | undefined {
 
 function containerRestarted({ events, isUnrelated }: StoryOutcome): Achievement | undefined {
   const restart = events.filter(isOf('called')).findLast(({ act, about }) => act.isRestart && !isUnrelated(about[0]!))
-  return restart && { title: `Container ${code(restart.act.call.container)} was restarted` }
+  return restart && { title: prose`Container ${code(restart.act.call.container)} was restarted` }
 }
 
 function workloadSettled(outcome: StoryOutcome): Achievement | undefined {

@@ -2,6 +2,7 @@
 import type { ObjectKey } from '../../../../../preload/contract/topics/records.ts'
 import { counted } from '../../../../text/number.ts'
 import { lengthText } from '../../../../text/time.ts'
+import { prose, type Prose } from '../../../../text/marked-text.ts'
 import { listedNames, objectsText } from '../../acts/phrases.ts'
 import type { ServiceCourse } from '../../outcome/clients.ts'
 import { isWorkload } from '../../outcome/entries.ts'
@@ -47,7 +48,7 @@ export function minimumReadyText({ podChanges, results }: StoryOutcome): string 
 export function movedText(
   { podChanges, edits }: StoryOutcome,
   isIncluded: (family: ObjectKey) => boolean,
-): string | undefined {
+): Prose | undefined {
   const moved = [...podChanges].filter(
     ([family, { started, stopped }]) =>
       started.size > 0 && stopped.size > 0 && isIncluded(family) && !edits.some(({ object }) => object === family),
@@ -57,5 +58,5 @@ export function movedText(
   const nodes = listedNames(pods.map(({ node }) => node!).sort())
   const workloads = objectsText(moved.map(([family]) => family))
   const replacement = pods.length > 1 ? 'were replaced by new pods' : 'was replaced by a new pod'
-  return `${counted(pods.length, 'pod')} of ${workloads} ${replacement} on ${nodes}`
+  return prose`${counted(pods.length, 'pod')} of ${workloads} ${replacement} on ${nodes}`
 }

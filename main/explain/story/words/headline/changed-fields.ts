@@ -1,6 +1,6 @@
 /** Names the part of an object that an update changed, for a heading. */
 import { proseList } from '../../../../api/machinery/prose-list.ts'
-import { code } from '../../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../../text/marked-text.ts'
 import { changesOf } from '../../../objects/change-words.ts'
 import type { FieldPath } from '../../../objects/field-path.ts'
 import { perObject } from '../../../objects/memo.ts'
@@ -39,20 +39,20 @@ const bookkeeping = [
 
 const startsWith = (path: FieldPath, prefix: string): boolean => `${path.join('.')}.`.startsWith(`${prefix}.`)
 
-function partName(path: FieldPath): string {
+function partName(path: FieldPath): Prose {
   const known = partNames.find(([prefix]) => startsWith(path, prefix))
   if (known) return known[1]
   if (startsWith(path, 'spec.containers') && path[3] === 'image') return 'the image'
   if (startsWith(path, 'spec.containers') && path[3] === 'resources') return 'the resources'
   const depth = path[0] === 'spec' || path[0] === 'metadata' ? 2 : 1
-  return `the field ${code(path.slice(0, depth).join('.'))}`
+  return prose`the field ${code(path.slice(0, depth).join('.'))}`
 }
 
 /**
  * Writes "the labels", or "the selector and the ports". The text is kept, because the history drops a write's versions
  * before its story.
  */
-export const changedPartsText = perObject(({ change, sentFields }: WriteFacts): string | undefined => {
+export const changedPartsText = perObject(({ change, sentFields }: WriteFacts): Prose | undefined => {
   if (!change?.before || !change.after) return undefined
   const paths = changesOf(change.before, change.after, sentFields).map(({ path }) => path)
   const parts = new Set(paths.filter((path) => !bookkeeping.some((prefix) => startsWith(path, prefix))).map(partName))

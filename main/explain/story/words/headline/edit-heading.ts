@@ -2,7 +2,7 @@
 import { isRunOf } from '../../../../../preload/contract/invocation.ts'
 import { capitalized } from '../../../../../preload/contract/letter-case.ts'
 import type { ObjectKey } from '../../../../../preload/contract/topics/records.ts'
-import { code, unmarked } from '../../../../text/marked-text.ts'
+import { code, prose, unmarked, type Prose } from '../../../../text/marked-text.ts'
 import { counted } from '../../../../text/number.ts'
 import { changesOf } from '../../../objects/change-words.ts'
 import { gone } from '../../../observer/history/standing.ts'
@@ -81,11 +81,11 @@ function reverted({ outcome: { reversal, events }, last }: Edits): string | unde
   return state ? `${name} became ${state}, and was then deleted` : `${name} was created, and then deleted`
 }
 
-function drained({ outcome: { command, edits, events } }: Edits): string | undefined {
+function drained({ outcome: { command, edits, events } }: Edits): Prose | undefined {
   if (!isRunOf(command, 'kubectl', 'drain')) return undefined
   const eviction = events.find(({ record, write }) => write && isEviction(record))?.write
   const node = eviction?.node ?? edits.find(({ effect }) => effect.type === 'cordoned')?.name
-  return node && `Node ${code(node)} was drained`
+  return node && prose`Node ${code(node)} was drained`
 }
 
 function deleted({ outcome, last, objects, subject, was }: Edits): string | undefined {
@@ -157,9 +157,9 @@ function notRolledOut({ outcome: { openDecisions, results }, last, subject }: Ed
   return isWorkloadEdit && openDecisions.length > 0 ? `${subject} was updated, but its pods were not` : undefined
 }
 
-function changed({ last, objects, subject }: Edits): string {
+function changed({ last, objects, subject }: Edits): Prose {
   const parts = changedPartsText(last)
-  return parts ? `You changed ${parts} of ${objectsText(objects)}` : `${subject} was updated`
+  return parts ? prose`You changed ${parts} of ${objectsText(objects)}` : `${subject} was updated`
 }
 
 export const editHeadingRules: readonly StoryRule<Edits, string>[] = [

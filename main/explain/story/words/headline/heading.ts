@@ -2,7 +2,7 @@
 import { capitalized } from '../../../../../preload/contract/letter-case.ts'
 import type { ObjectKey } from '../../../../../preload/contract/topics/records.ts'
 import type { Pod } from '../../../../api/generated/types.ts'
-import { code, unmarked } from '../../../../text/marked-text.ts'
+import { code, prose, unmarked, type Prose } from '../../../../text/marked-text.ts'
 import { gone } from '../../../observer/history/standing.ts'
 import { isHelmRecord, isOf, isUsers, type StoryEvent } from '../../acts/event.ts'
 import { objectsText, titleOf } from '../../acts/phrases.ts'
@@ -14,23 +14,23 @@ const headingLengthMax = 80
 export const nameOf = (object: ObjectKey): string => capitalized(objectsText([object]))
 
 /** Joins two clauses. Returns undefined if one is missing, or if the heading would be too long. */
-export function joined(first: string | undefined, word: 'and' | 'but', second: string | undefined): string | undefined {
+export function joined(first: Prose | undefined, word: 'and' | 'but', second: string | undefined): Prose | undefined {
   if (!first || !second) return undefined
-  const heading = `${first}, ${word} ${second}`
+  const heading = prose`${first}, ${word} ${second}`
   return unmarked(heading).length <= headingLengthMax ? heading : undefined
 }
 
 /** Describes a Helm release, from the last write to the Secret that records its revision. */
-export function releaseHeading({ events }: StoryOutcome): string | undefined {
+export function releaseHeading({ events }: StoryOutcome): Prose | undefined {
   const last = events.findLast((event) => event.write && isHelmRecord(event))?.write
   const { after, before } = last?.change ?? {}
   const { name, version, status } = (after ?? before)?.metadata.labels ?? {}
   if (!name) return undefined
-  if (!after || status === 'uninstalled') return `Release ${code(name)} was uninstalled`
+  if (!after || status === 'uninstalled') return prose`Release ${code(name)} was uninstalled`
   // helm test creates no revision. It only adds its result to the last one.
   const isNewRevision = events.some((event) => event.act.type === 'created' && isHelmRecord(event))
   if (status !== 'deployed' || !isNewRevision) return undefined
-  return `Release ${code(name)} ${version === '1' ? 'was installed' : `is now at revision ${version}`}`
+  return prose`Release ${code(name)} ${version === '1' ? 'was installed' : `is now at revision ${version}`}`
 }
 
 /** Describes the last change of a node's condition, or its deletion. */
@@ -55,7 +55,7 @@ function tagsOf(pod: ObjectKey, events: readonly StoryEvent[]): Record<'before' 
 }
 
 /** Describes the static pods that the kubelet started again because their manifests changed. */
-export function staticPodsHeading({ events, results }: StoryOutcome): string | undefined {
+export function staticPodsHeading({ events, results }: StoryOutcome): Prose | undefined {
   const restarted = new Set(
     events.flatMap(({ act, about }) => (act.type === 'shut down' && act.shutdown.cause === 'manifest' ? about : [])),
   )
@@ -69,7 +69,7 @@ export function staticPodsHeading({ events, results }: StoryOutcome): string | u
   })
   const [tag, ...otherTags] = new Set(upgraded.map((pod) => tagsOf(pod, events).after))
   if (tag && otherTags.length === 0)
-    return `${objectsText(upgraded, 1)} ${upgraded.length > 1 ? 'are' : 'is'} now at version ${code(tag)}`
+    return prose`${objectsText(upgraded, 1)} ${upgraded.length > 1 ? 'are' : 'is'} now at version ${code(tag)}`
   return `${objectsText(running, 1)} ${running.length > 1 ? 'were restarted with their new manifests' : 'was restarted with its new manifest'}`
 }
 

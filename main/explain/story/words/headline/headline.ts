@@ -1,6 +1,6 @@
 /** Chooses a story's heading and its reasons together, by the story's verdict. */
 import { kindOfKey, nameOfKey } from '../../../../api/machinery/component-record.ts'
-import { code } from '../../../../text/marked-text.ts'
+import { code, prose } from '../../../../text/marked-text.ts'
 import { gone } from '../../../observer/history/standing.ts'
 import { relevance } from '../../acts/deciding.ts'
 import { isOf } from '../../acts/event.ts'
@@ -31,7 +31,7 @@ function refusedHeadline(verdict: VerdictOf<'refused'>, outcome: StoryOutcome): 
   const act = verdict.failure?.act
   const isRefused = act?.type === 'rejected' && act.code !== 404 && act.code < 500
   return {
-    title: `${commandName(verdict.command)} ${isRefused ? 'was refused' : 'failed'}`,
+    title: prose`${commandName(verdict.command)} ${isRefused ? 'was refused' : 'failed'}`,
     reasons: refusedReasons(verdict, outcome),
   }
 }
@@ -41,7 +41,7 @@ function blockedHeadline({ refusal }: VerdictOf<'blocked'>, { command }: StoryOu
   const name = commandName(command!)
   const text = `${nameOf(refusal.about[0]!)} cannot be evicted, because ${cause}.`
   return {
-    title: diagnoses ? `${name} is blocked by ${objectsText([obstacle!])}` : `${name} is waiting`,
+    title: diagnoses ? prose`${name} is blocked by ${objectsText([obstacle!])}` : prose`${name} is waiting`,
     reasons: [{ text, event: refusal, isDiagnosis: true }],
   }
 }
@@ -76,9 +76,9 @@ function continuedHeadline(
   const until = commandClause(later!)
   const state = wasDown
     ? `was ${nodeStates[fault.act.target ?? 'process']} until ${until.replace(code(nameOfKey(object)), 'it')}`
-    : `waited until ${until}`
+    : prose`waited until ${until}`
   return {
-    title: `${nameOf(family)} ${state}`,
+    title: prose`${nameOf(family)} ${state}`,
     reasons: [
       ...(wait ? endedExplanation('Before that,', wait.act.decision.saw, { event: wait, isDiagnosis: true }) : []),
       ...plainReasons(...requests.map((course) => requestsText(course, true))),
@@ -125,7 +125,7 @@ export function headlineOf(outcome: StoryOutcome, { requests, isFailing, diagnos
     case 'scheduled':
       return scheduledHeadline(verdict.entry, outcome)
     case 'running':
-      return { ...settledHeadline(outcome, requests), title: `${commandName(command!)} is still running` }
+      return { ...settledHeadline(outcome, requests), title: prose`${commandName(command!)} is still running` }
     case 'broken':
     case 'done':
       return settledHeadline(outcome, requests)

@@ -1,7 +1,7 @@
 /** The heading for one object that has settled, such as a workload or a pod. */
 import type { ObjectKey } from '../../../../../preload/contract/topics/records.ts'
 import { kindOfKey } from '../../../../api/machinery/component-record.ts'
-import { code } from '../../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../../text/marked-text.ts'
 import { counted } from '../../../../text/number.ts'
 import { gone } from '../../../observer/history/standing.ts'
 import { isOf } from '../../acts/event.ts'
@@ -17,12 +17,12 @@ interface Workload {
   readonly outcome: StoryOutcome
 }
 
-function podsReplaced({ object, pods, outcome }: Workload): string | undefined {
+function podsReplaced({ object, pods, outcome }: Workload): Prose | undefined {
   if (pods.started.size === 0 || pods.stopped.size === 0 || kindOfKey(object) === 'Pod') return undefined
   if (outcome.openDecisions.some(({ about }) => about[0] === object))
     return `${nameOf(object)} has updated only some of its pods`
   const image = pods.started.size >= (pods.desired ?? 0) ? newImage(pods) : undefined
-  if (image) return `${nameOf(object)} now runs ${code(image)}`
+  if (image) return prose`${nameOf(object)} now runs ${code(image)}`
   return `${nameOf(object)} has replaced ${counted(pods.started.size, 'pod')}`
 }
 

@@ -2,6 +2,7 @@
 import { componentDeclarations } from '../../../../../preload/contract/components.ts'
 import { capitalized } from '../../../../../preload/contract/letter-case.ts'
 import { kindOfKey } from '../../../../api/machinery/component-record.ts'
+import { prose, type Prose } from '../../../../text/marked-text.ts'
 import { gone } from '../../../observer/history/standing.ts'
 import { objectsText } from '../../acts/phrases.ts'
 import type { Finding } from '../../outcome/findings.ts'
@@ -62,13 +63,13 @@ function componentHeading({ diagnosis, hasEnded }: Finding, { results }: StoryOu
   return `${name} ${hasEnded ? 'was' : 'is'} not working`
 }
 
-function warningHeading(name: string, achieved: string | undefined): string {
+function warningHeading(name: string, achieved: Prose | undefined): Prose {
   if (!achieved) return `There is a warning about ${name}`
-  return achieved.includes(', but ') ? `${achieved} (with a warning)` : `${achieved}, but there is a warning`
+  return achieved.includes(', but ') ? prose`${achieved} (with a warning)` : prose`${achieved}, but there is a warning`
 }
 
 /** `achieved` is the heading that the story would have without the finding. */
-export function problemHeading(finding: Finding, achieved: string | undefined, outcome: StoryOutcome): string {
+export function problemHeading(finding: Finding, achieved: Prose | undefined, outcome: StoryOutcome): Prose {
   const { object, diagnosis, hasEnded } = finding
   if (!object) return componentHeading(finding, outcome)
   const family = outcome.familyOf(object)

@@ -2,7 +2,7 @@
 import { capitalized } from '../../../../../preload/contract/letter-case.ts'
 import type { ObjectKey } from '../../../../../preload/contract/topics/records.ts'
 import { objectKeyOf } from '../../../../api/machinery/component-record.ts'
-import { code } from '../../../../text/marked-text.ts'
+import { code, joined, prose, type Prose } from '../../../../text/marked-text.ts'
 import { sentencesOf } from '../../../../text/sentences.ts'
 import { isOf, objectOf, type ActOf, type StoryEvent } from '../../acts/event.ts'
 import { messageText } from '../../acts/phrases.ts'
@@ -17,9 +17,9 @@ import { afterPhrase, inPastTense } from './past-tense.ts'
 
 export interface Reason {
   /** One sentence. */
-  readonly text: string
+  readonly text: Prose
   /** Replaces the text if this is the second reason, and both would be too long. */
-  readonly short?: string | undefined
+  readonly short?: Prose | undefined
   /** The event that the text describes. Its chapter does not repeat the reason. */
   readonly event?: StoryEvent | undefined
   /** The text gives away a cause, so a lesson may hide it. */
@@ -32,7 +32,7 @@ export interface Reason {
 
 /** A heading, and the reasons that explain it. The most informative reason comes first. */
 export interface Headline {
-  readonly title: string
+  readonly title: Prose
   readonly reasons: readonly Reason[]
 }
 
@@ -40,7 +40,7 @@ export interface Headline {
 export const messageLengthMax = 200
 
 /** Makes a reason of each text that is present. */
-export const plainReasons = (...texts: (string | false | undefined)[]): Reason[] =>
+export const plainReasons = (...texts: (Prose | false | undefined)[]): Reason[] =>
   texts.flatMap((text) => (text ? { text } : []))
 
 /** Returns how many of the reasons belong to the first explanation. */
@@ -53,7 +53,7 @@ export const insertedAfterFirst = (reasons: readonly Reason[], inserted: readonl
   reasons.toSpliced(firstExplanationLength(reasons), 0, ...inserted)
 
 /** Makes a reason of each sentence of one explanation. */
-export const explanation = (text: string, source: Omit<Reason, 'text'>): Reason[] =>
+export const explanation = (text: Prose, source: Omit<Reason, 'text'>): Reason[] =>
   sentencesOf(text).map((sentence, index) => ({ ...source, text: withFullStop(sentence), isContinuation: index > 0 }))
 
 const withFullStop = (sentence: string): string => (/[.?”]$/.test(sentence) ? sentence : `${sentence}.`)
@@ -62,16 +62,16 @@ const withFullStop = (sentence: string): string => (/[.?”]$/.test(sentence) ? 
 const isFact = (sentence: string): boolean => sentence.includes('`') && !/ (until|unless) |\?$/.test(sentence)
 
 /** Restates the facts of an explanation that no longer holds. `phrase` says when it held: "Before that,". */
-export function endedExplanation(phrase: string, text: string, source: Omit<Reason, 'text'>): Reason[] {
+export function endedExplanation(phrase: string, text: Prose, source: Omit<Reason, 'text'>): Reason[] {
   const [first = '', ...rest] = sentencesOf(text)
-  const cause = [first, ...rest.filter(isFact)].join(' ')
+  const cause = joined([first, ...rest.filter(isFact)], ' ')
   return explanation(afterPhrase(phrase, inPastTense(cause)), source)
 }
 
-function refusalSentences({ act }: StoryEvent<ActOf<'rejected'>>): string {
+function refusalSentences({ act }: StoryEvent<ActOf<'rejected'>>): Prose {
   const text = refusalText(act.rejection)
   const hasOwnSubject = /^(the|no|an?|[A-Z]\w+) /.test(text)
-  return hasOwnSubject ? capitalized(text) : `The API server refused the request, because ${text}`
+  return hasOwnSubject ? capitalized(text) : prose`The API server refused the request, because ${text}`
 }
 
 /** The events that one reason describes. */
@@ -94,7 +94,7 @@ function groupOf(event: StoryEvent, among: readonly StoryEvent[]): EventGroup {
 function groupWords(
   shown: StoryEvent,
   { events, hasDifferentCounts }: EventGroup,
-): { full: string; shortest: string | undefined } {
+): { full: Prose; shortest: Prose | undefined } {
   const count = new Set(events.map(objectOf)).size
   const { forms = [], sentence } = count > 1 ? wordsOf({ events, shown, count }) : wordsOfOne(shown)
   // Forms are ordered from the longest to the shortest.
@@ -107,7 +107,7 @@ export function eventReasons(event: StoryEvent | undefined, among: readonly Stor
   if (!event) return []
   if (event.act.type === 'bound') {
     // A workload's heading does not say that this pod has a node, so the nodes that were ruled out would read as a fault.
-    const placed = `Pod ${code(event.subject)} was placed on ${code(event.act.node)}. It ${event.rules}.`
+    const placed = prose`Pod ${code(event.subject)} was placed on ${code(event.act.node)}. It ${event.rules}.`
     return [{ text: event.rules && event.write?.owner ? placed : placementText({ events: [event] }), event }]
   }
   const source = { event, isDiagnosis: isDiagnosis(event) }
@@ -144,7 +144,7 @@ export function faultReasons({ fault, command, events }: StoryOutcome): Reason[]
 }
 
 /** Describes an object's status, and names the object unless the heading does. */
-export function stateText({ object, standing }: Entry, isInHeading: boolean): string {
+export function stateText({ object, standing }: Entry, isInHeading: boolean): Prose {
   const status = messageText(standing.sentence, messageLengthMax)
-  return isInHeading ? `${capitalized(status)}.` : `${nameOf(object)} reports “${status}”.`
+  return isInHeading ? prose`${capitalized(status)}.` : prose`${nameOf(object)} reports “${status}”.`
 }

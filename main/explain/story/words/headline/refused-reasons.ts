@@ -1,5 +1,6 @@
 /** The reasons under the heading of a command that failed. */
 import type { ObjectKey } from '../../../../../preload/contract/topics/records.ts'
+import { prose } from '../../../../text/marked-text.ts'
 import { changesOf } from '../../../objects/change-words.ts'
 import { groupBy } from '../../../objects/group-by.ts'
 import type { WriteFacts } from '../../../observer/history/write-facts.ts'
@@ -41,7 +42,7 @@ function failedEvent({ failure }: Refusal): Reason[] | undefined {
 
 function errorOutput({ command: { error } }: Refusal): Reason[] | undefined {
   return error
-    ? plainReasons(`The command printed the error “${messageText(error.trim(), messageLengthMax)}”.`)
+    ? plainReasons(prose`The command printed the error “${messageText(error.trim(), messageLengthMax)}”.`)
     : undefined
 }
 

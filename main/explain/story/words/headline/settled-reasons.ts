@@ -1,7 +1,7 @@
 /** The reasons under the heading of a settled story. They come only from the causes of what it achieved. */
 import { kindOfKey } from '../../../../api/machinery/component-record.ts'
 import { capitalized } from '../../../../../preload/contract/letter-case.ts'
-import { code } from '../../../../text/marked-text.ts'
+import { code, prose } from '../../../../text/marked-text.ts'
 import { lengthText } from '../../../../text/time.ts'
 import { relevance, relevanceOf } from '../../acts/deciding.ts'
 import { isOf, objectOf, revisionOf, type ActOf, type StoryEvent } from '../../acts/event.ts'
@@ -67,14 +67,14 @@ function earlierCommands({ outcome: { others, command } }: Settled): Reason[] {
     const obstacle = objectsText([unblocking.obstacle])
     const text =
       unblocking.refused === command
-        ? `${capitalized(obstacle)} blocked the command until ${commandClause(unblocking.allowedBy)}.`
-        : `After this change, ${obstacle} no longer blocked ${code(unblocking.refused.title)}, which could continue.`
+        ? prose`${capitalized(obstacle)} blocked the command until ${commandClause(unblocking.allowedBy)}.`
+        : prose`After this change, ${obstacle} no longer blocked ${code(unblocking.refused.title)}, which could continue.`
     return [{ text, isDiagnosis: true }]
   }
   if (heldEdits.length === 0) return []
   const changes = heldEdits.length > 1 ? 'changes' : 'change'
   return plainReasons(
-    `This rolled out the ${changes} that you made earlier with ${listedNames(heldEdits.map(({ title }) => title))}.`,
+    prose`This rolled out the ${changes} that you made earlier with ${listedNames(heldEdits.map(({ title }) => title))}.`,
   )
 }
 
@@ -139,7 +139,7 @@ function downtime({ outcome: { services } }: Settled): Reason[] {
 function movedPods({ outcome, causes }: Settled): Reason[] {
   if (causes.some(isPodDeletion)) return []
   const moved = movedText(outcome, (workload) => !outcome.isUnrelated(workload))
-  return plainReasons(moved && `${moved}.`)
+  return plainReasons(moved && prose`${moved}.`)
 }
 
 function availability({ outcome }: Settled): Reason[] {

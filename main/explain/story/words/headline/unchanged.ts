@@ -1,5 +1,5 @@
 /** States what a write leaves unchanged, and why. No component records that, because none has anything to do. */
-import { code } from '../../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../../text/marked-text.ts'
 import { outageText } from '../../../objects/outage.ts'
 import { gone } from '../../../observer/history/standing.ts'
 import type { WriteFacts } from '../../../observer/history/write-facts.ts'
@@ -28,12 +28,12 @@ export function scopeText({ edits, events, targets, unaffected }: StoryOutcome):
 }
 
 /** Explains a PodDisruptionBudget that lost healthy pods although no pod was evicted. */
-export function budgetText({ events, edits }: StoryOutcome): string | undefined {
+export function budgetText({ events, edits }: StoryOutcome): Prose | undefined {
   const budget = events.find(({ write }) => write?.kind === 'PodDisruptionBudget')?.write
   const isDeletion = events.some(({ act, write }) => act.type === 'terminating' && write!.kind === 'Pod')
   if (!budget || !isDeletion || edits.includes(budget) || events.some(({ record }) => isEviction(record)))
     return undefined
-  return `PodDisruptionBudget ${code(budget.name)} did not prevent this, because a budget limits only evictions, not deletions.`
+  return prose`PodDisruptionBudget ${code(budget.name)} did not prevent this, because a budget limits only evictions, not deletions.`
 }
 
 function unreplacedText({ edits, podChanges, familyOf }: StoryOutcome): string | undefined {

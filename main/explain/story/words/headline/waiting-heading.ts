@@ -3,6 +3,7 @@ import { isRunOf } from '../../../../../preload/contract/invocation.ts'
 import type { ObjectKey } from '../../../../../preload/contract/topics/records.ts'
 import { kindOfKey } from '../../../../api/machinery/component-record.ts'
 import { counted } from '../../../../text/number.ts'
+import type { Prose } from '../../../../text/marked-text.ts'
 import { awaitedPodOf, isOf, type StoryEvent } from '../../acts/event.ts'
 import { objectsText } from '../../acts/phrases.ts'
 import { isWorkload, type Entry } from '../../outcome/entries.ts'
@@ -39,7 +40,7 @@ function nodeState({ object, standing }: Entry, outcome: StoryOutcome): string {
   return `Waiting for ${nameOf(object)} to become Ready`
 }
 
-function node({ entry, outcome }: Waiting): string | undefined {
+function node({ entry, outcome }: Waiting): Prose | undefined {
   if (kindOfKey(entry.object) !== 'Node') return undefined
   const state = nodeState(entry, outcome)
   // A forced deletion let its workload recover in a later story.
@@ -65,7 +66,7 @@ function terminating(waiting: Waiting): string | undefined {
   return (controllerWaitOf(waiting) && rollout(waiting)) ?? `${nameOf(entry.object)} is still Terminating`
 }
 
-function rollout({ entry, isFailing, outcome }: Waiting): string | undefined {
+function rollout({ entry, isFailing, outcome }: Waiting): Prose | undefined {
   const { familyOf, edits, events, podChanges } = outcome
   const workload = familyOf(entry.object)
   const pods = podChanges.get(workload)
@@ -117,7 +118,7 @@ function achievedText({ entry, outcome }: Waiting): string | undefined {
   return (isDrained || isEditDone) && readinessText(workload, outcome) ? editHeading(outcome) : undefined
 }
 
-export function waitingHeading(waiting: Waiting): string {
+export function waitingHeading(waiting: Waiting): Prose {
   const state = firstResult(waitingHeadingRules, waiting) ?? `Waiting for ${objectsText([waiting.entry.object])}`
   return joined(achievedText(waiting), 'but', state) ?? state
 }

@@ -1,5 +1,6 @@
 /** The reasons under the heading of a story that waits for an object to settle. */
 import { kindOfKey } from '../../../../api/machinery/component-record.ts'
+import { prose } from '../../../../text/marked-text.ts'
 import { relevance } from '../../acts/deciding.ts'
 import { isOf, type StoryEvent } from '../../acts/event.ts'
 import { who } from '../../acts/phrases.ts'
@@ -30,7 +31,7 @@ const relatedEvents = ({ events, isUnrelated }: StoryOutcome): StoryEvent[] =>
 
 function movedReasons(outcome: StoryOutcome): Reason[] {
   const moved = movedText(outcome, (workload) => !outcome.isUnrelated(workload))
-  return plainReasons(moved && `${moved}.`)
+  return plainReasons(moved && prose`${moved}.`)
 }
 
 /** Adds the effects of the wait as the second reason. */
