@@ -27,7 +27,6 @@ export interface ExplainedPart extends CommandPart {
 
 export interface LineEffect {
   readonly kind: 'reads' | 'changes' | 'unknown'
-  /** Marked text. */
   readonly text: Prose
 }
 

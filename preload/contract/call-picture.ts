@@ -1,4 +1,5 @@
 /** A call as a sequence diagram: a column for each party, and time running down. */
+import type { Prose } from '../../main/text/marked-text.ts'
 import type { ObjectId } from './api-object.ts'
 import type { ShownFinding } from './finding.ts'
 
@@ -56,7 +57,7 @@ export interface CallView {
 /** What a call would do. Nothing was sent. */
 export interface CallPreview {
   readonly title: string
-  readonly sentence: string
+  readonly sentence: Prose
   readonly finding?: ShownFinding | undefined
   readonly picture: CallPicture
 }

@@ -1,3 +1,5 @@
+import type { Prose } from '../../main/text/marked-text.ts'
+
 /** The folders of `resources/cards`, in teaching order. */
 export const cardGroups = {
   finding: 'Finding objects',
@@ -39,8 +41,7 @@ export interface RoundOptions {
 
 export interface CardResult {
   readonly id: string
-  /** Plain text, with code between backticks. */
-  readonly goal: string
+  readonly goal: Prose
   readonly passed: boolean
   /** It passed after an expected value was shown, so it is scheduled like a miss. */
   readonly helped: boolean
@@ -48,8 +49,8 @@ export interface CardResult {
   readonly answer: string
   /** The YAML that `answer` reads. */
   readonly manifest?: string
-  /** What to remember about the answer. Plain text, with code between backticks. */
-  readonly note: string
+  /** What to remember about the answer. */
+  readonly note: Prose
   /** The view that shows best what happened, such as `scheduler`. */
   readonly view: string
   /** Days until the card is due again. Absent if the result could not be saved. */
@@ -59,7 +60,7 @@ export interface CardResult {
 export interface OpenCard {
   readonly id: string
   readonly group: CardGroup
-  readonly goal: string
+  readonly goal: Prose
   /** How long a practised learner needs. */
   readonly minutes: number
   /** The namespace of the terminal's context. */
@@ -113,13 +114,13 @@ export interface CardOverview extends CardCounts {
 /** A card as a search finds it. Its texts keep their `<placeholders>`. */
 export interface CardSummary {
   readonly id: string
-  readonly goal: string
+  readonly goal: Prose
   /** Such as `kubectl cp`. */
   readonly command: string
   readonly keywords: string
   /** Absent if it needs a manifest. */
   readonly answer?: string
-  readonly note: string
+  readonly note: Prose
 }
 
 interface Action<Argument = null> {

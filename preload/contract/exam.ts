@@ -1,3 +1,4 @@
+import type { Prose } from '../../main/text/marked-text.ts'
 import type { LessonLink } from './lesson-summary.ts'
 import type { PointPicture } from './point-picture.ts'
 import type { Remark } from './remark.ts'
@@ -52,8 +53,8 @@ export interface ExamPoint {
   readonly guard?: boolean
   /** What a missed point's check found instead. */
   readonly found?: string
-  /** The same, with backticks around names and values. Absent in older results. */
-  readonly marked?: string
+  /** The same, with its names and values marked. Absent in older results. */
+  readonly marked?: Prose
   /** The call or the container because of which it was missed, if that is known. */
   readonly picture?: PointPicture
   /** The ids of what it asks for. Absent in an exam that began before 0.10.0. */

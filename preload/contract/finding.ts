@@ -119,7 +119,7 @@ export interface Finding {
   readonly code: CauseCode
   /** A short label: Kubernetes' own reason, where it has one. */
   readonly reason: string
-  /** Whole sentences. Backticks mark names and values. */
+  /** Whole sentences. */
   readonly cause: Prose
   /** The start of `cause`, if the rest only says where else to look. */
   readonly symptom?: Prose | undefined
@@ -195,5 +195,5 @@ export interface ShownFinding {
 }
 
 type Revealed = Pick<Finding, 'cause' | 'symptom' | 'consequence' | 'evidence' | 'suspects' | 'checked' | 'history'> & {
-  readonly effect?: string | undefined
+  readonly effect?: Prose | undefined
 }

@@ -13,7 +13,7 @@ export interface Hint {
    * correct command that beginners often misjudge.
    */
   readonly topic: 'syntax' | 'cluster' | 'effect'
-  /** Backticks mark names and values. It has no control characters. */
+  /** It has no control characters. */
   readonly text: Prose
   /** The finding that the text tells, if the hint is about something that is broken. */
   readonly finding?: ShownFinding | undefined

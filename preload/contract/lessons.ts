@@ -1,3 +1,4 @@
+import type { Prose } from '../../main/text/marked-text.ts'
 import type { ShownFinding } from './finding.ts'
 import type { IncidentScore, LessonPresentation, LessonPurpose, LessonSummary } from './lesson-summary.ts'
 import type { ExamResult, ExamState, ReviewPlace } from './exam.ts'
@@ -36,8 +37,8 @@ export interface CheckLine {
   readonly finding?: CheckFinding
   /** With `finding`: what the check itself found, which is `found` without that sentence. */
   readonly observed?: string
-  /** What the check itself found, as the window shows it: backticks mark names and values, and no tool's error is quoted. */
-  readonly marked?: string
+  /** What the check itself found, as the window shows it. It quotes no tool's error. */
+  readonly marked?: Prose
 }
 
 export interface CheckResult {

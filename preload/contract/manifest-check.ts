@@ -12,7 +12,7 @@ export interface TextEdit extends TextRange {
 }
 
 export interface ManifestFix {
-  /** A button's label, such as "Change to `imagePullPolicy`". Backticks mark names and values. */
+  /** A button's label, such as "Change to `imagePullPolicy`". */
   readonly title: Prose
   /** Sorted, and without overlaps. Each refers to the checked text. */
   readonly edits: readonly TextEdit[]
@@ -25,7 +25,7 @@ export interface ManifestMistake extends TextRange, Pick<Hint, 'rule'> {
   readonly severity: 'error' | 'warning'
   /** As for a hint. A lesson that hides diagnoses shows `rule` in place of a `cluster` mistake's text. */
   readonly topic: 'syntax' | 'cluster'
-  /** Whole sentences, which say what is wrong and then what to do. Backticks mark names and values. */
+  /** Whole sentences, which say what is wrong and then what to do. */
   readonly text: Prose
   /** Only if there is just one. */
   readonly fix?: ManifestFix | undefined

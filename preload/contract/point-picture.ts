@@ -5,7 +5,7 @@ import type { CallPicture } from './call-picture.ts'
 export interface PointCall {
   readonly type: 'call'
   readonly title: string
-  readonly sentence: string
+  readonly sentence: Prose
   /** Its parties have no `object`, since their cluster is gone. */
   readonly call: CallPicture
 }
@@ -13,7 +13,6 @@ export interface PointCall {
 export interface PointContainer {
   readonly type: 'container'
   readonly title: string
-  /** Backticks mark names and values. */
   readonly sentence: Prose
   /** Absent if the runtime refused it nothing, as when its image cannot be pulled. */
   readonly refusal?: {

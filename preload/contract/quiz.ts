@@ -1,5 +1,6 @@
 /** "Check yourself": questions with one right choice, which a demonstration proves. */
 
+import type { Prose } from '../../main/text/marked-text.ts'
 import type { CommandSummary } from './history.ts'
 import type { LessonLink } from './lesson-summary.ts'
 
@@ -51,13 +52,12 @@ export function demonstratedStory(stories: readonly CommandSummary[]): CommandSu
   return own.findLast(({ notable }) => notable) ?? own.at(-1) ?? stories.at(-1)
 }
 
-/** Texts in a quiz are plain, with code between backticks. */
 export interface QuizOutcome {
-  readonly choice: string
-  readonly answer: string
+  readonly choice: Prose
+  readonly answer: Prose
   /** Why the learner's choice is wrong. Absent if it is right. */
-  readonly correction?: string
-  readonly explanation: string
+  readonly correction?: Prose
+  readonly explanation: Prose
   /** The URL of the page of kubernetes.io that supports the answer. */
   readonly source: string
   readonly lesson: LessonLink
@@ -69,8 +69,8 @@ export interface QuizOutcome {
 export interface AskedQuestion {
   /** Also the id of its demonstration's lesson. */
   readonly id: string
-  readonly question: string
-  readonly choices: readonly string[]
+  readonly question: Prose
+  readonly choices: readonly Prose[]
   /** Once the learner has chosen. */
   readonly outcome?: QuizOutcome
 }
