@@ -4,6 +4,7 @@ import { maskCredentials } from '../../api/machinery/masking/credentials.ts'
 import type { TextMask } from '../../api/machinery/masking/text-mask.ts'
 import { ValueIndex } from '../../api/machinery/masking/value-index.ts'
 import { memoize } from '../../api/machinery/memoize.ts'
+import type { Prose } from '../../text/marked-text.ts'
 import { credentialsOf, maskedData, namingKinds, valueMask } from '../objects/secret-mask.ts'
 import type { Finding } from './diagnosis.ts'
 import { lineHasSecrets, offerable } from './offered-commands.ts'
@@ -47,7 +48,7 @@ export function withoutSecrets<T extends Finding>(finding: T, snapshot: Snapshot
   let result = maskedData(finding, masked, kept)
   if (result !== finding) {
     const { cause, symptom, consequence, evidence, suspects, checked, history } = finding
-    const { effect } = finding as { readonly effect?: string }
+    const { effect } = finding as { readonly effect?: Prose }
     result = { ...result, revealed: { cause, symptom, consequence, effect, evidence, suspects, checked, history } }
   }
   const { next, history } = result
