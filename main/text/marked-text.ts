@@ -43,16 +43,6 @@ export const literal = (text: string): Prose => (text.includes('`') ? code(text)
 /** Quotes a program's message in a sentence of its own, without the full stop. */
 export const quotation = (message: Prose): Prose => prose`The message is “${message}”`
 
-/** Marks names as code in a plain sentence: those in quotes, and the given ones after their noun. */
-export function withCode(text: string, names: readonly (string | undefined)[]): Prose {
-  return text
-    .replace(/“(.*?)”/g, (_, name: string) => withMarks(code(name)))
-    .replace(
-      /(?<=\b(?:[Pp]od|[Mm]achine|Node|Deployment|Service|NetworkPolicy|namespace|added|asked|got|on|to|Use) )[\w./:-]*\w/g,
-      (word) => (names.includes(word) ? withMarks(code(word)) : word),
-    )
-}
-
 export interface MarkedPart {
   readonly text: string
   readonly isCode: boolean
@@ -61,11 +51,14 @@ export interface MarkedPart {
 }
 
 export function markedParts(sentence: Prose): MarkedPart[] {
-  return Array.from(withMarks(sentence).matchAll(/(`{3,}) (.*?) \1|`([^`]*)`|[^`]+|`/gs), ([source, , fenced, plain]) => ({
-    text: fenced ?? plain ?? source,
-    isCode: (fenced ?? plain) !== undefined,
-    source,
-  }))
+  return Array.from(
+    withMarks(sentence).matchAll(/(`{3,}) (.*?) \1|`([^`]*)`|[^`]+|`/gs),
+    ([source, , fenced, plain]) => ({
+      text: fenced ?? plain ?? source,
+      isCode: (fenced ?? plain) !== undefined,
+      source,
+    }),
+  )
 }
 
 /** For a place that shows plain text. */

@@ -1,5 +1,6 @@
 /** How stories and captions word a connection or a lookup, so that they agree. */
 
+import { code, joined, literal, prose, type Prose } from '../../main/text/marked-text.ts'
 import { hiddenReason } from './finding.ts'
 import { capitalized } from './letter-case.ts'
 import type {
@@ -16,14 +17,18 @@ import type {
 /** `namespace/name` or `namespace/name:port` as a name, with its namespace unless that is `default`. */
 export const shownName = (key: string): string => key.replace(/^default\/|:.*/g, '')
 
-export function partyName({ pod, machine }: NetworkClient): string {
-  if (pod) return `pod ${shownName(pod)}`
-  return machine === 'host' ? 'this computer' : `machine ${machine}`
+export function partyName({ pod, machine }: NetworkClient): Prose {
+  if (pod) return prose`pod ${code(shownName(pod))}`
+  return machine === 'host' ? 'this computer' : prose`machine ${code(machine)}`
 }
 
-export function destinationName({ destination, dialed }: ServiceConnection): string {
-  return destination?.owner ? partyName(destination.owner) : (destination?.text ?? dialed)
+export function destinationName({ destination, dialed }: ServiceConnection): Prose {
+  return destination?.owner ? partyName(destination.owner) : code(destination?.text ?? dialed)
 }
+
+/** Names what the client dialed: a Service, or else the address. */
+export const dialedName = ({ rule, dialed }: ServiceConnection): Prose =>
+  rule ? prose`Service ${code(shownName(rule.name))}` : code(dialed)
 
 const choices: Readonly<Record<string, string>> = { random: 'at random', affinity: 'by client IP', rr: 'in turn' }
 export const choiceText = ({ choice }: Pick<ServiceRule, 'choice'>): string => choices[choice] ?? `by IPVS ${choice}`
@@ -40,11 +45,14 @@ export function verdictAt(
   return policies.find((each) => each.direction === direction)
 }
 
-export function policyText({ direction, pod, policies, allowed }: PolicyVerdict): string {
-  const names = `${policies.length > 1 ? 'NetworkPolicies' : 'NetworkPolicy'} ${policies.map((name) => `“${name}”`).join(', ')}`
-  const side = `${direction === 'ingress' ? 'into' : 'out of'} pod ${shownName(pod)}`
-  if (allowed) return `${names} allowed the connection ${side}.`
-  return `${names} restricted traffic ${side}, and no ${direction} rule allowed it, so it was dropped.`
+const policyNames = (policies: readonly string[]): Prose =>
+  prose`${policies.length > 1 ? 'NetworkPolicies' : 'NetworkPolicy'} ${joined(policies.map(code), ', ')}`
+
+export function policyText({ direction, pod, policies, allowed }: PolicyVerdict): Prose {
+  const names = policyNames(policies)
+  const side = prose`${direction === 'ingress' ? 'into' : 'out of'} pod ${code(shownName(pod))}`
+  if (allowed) return prose`${names} allowed the connection ${side}.`
+  return prose`${names} restricted traffic ${side}, and no ${direction} rule allowed it, so it was dropped.`
 }
 
 /** Why a packet was not delivered, as a label and as a sentence. */
@@ -63,12 +71,12 @@ export const obstacleTexts: Readonly<Record<Obstacle['type'], readonly [label: s
 }
 
 /** Why a connection failed, if it did. */
-export function failureText(connection: ServiceConnection): string | undefined {
+export function failureText(connection: ServiceConnection): Prose | undefined {
   const { obstacle, destination, withheld } = connection
   if (withheld) return hiddenReason
   if (obstacle?.type === 'policy') return policyText({ ...obstacle, allowed: false })
   if (obstacle?.type === 'no-listener' && destination)
-    return `Nothing in ${destinationName(connection)} listened on ${destination.text}.`
+    return prose`Nothing in ${destinationName(connection)} listened on ${code(destination.text)}.`
   return obstacle && obstacleTexts[obstacle.type][1]
 }
 
@@ -107,46 +115,50 @@ export function namesake(lookup: DnsLookup): DnsServiceRecord | undefined {
   return server?.services.find((each) => each.name === name.toLowerCase() && !wasTried(each))
 }
 
-export function attemptText(attempt: DnsAttempt): string {
-  const { answers, obstacle, nameserver, service, status, rewritten, error, type } = attempt
+/** Removes the final dot of a fully qualified name. */
+const withoutRoot = (name: string): string => name.replace(/\.$/, '')
+
+export function attemptText(attempt: DnsAttempt): Prose {
+  const { answers, obstacle, service, status, rewritten, error, type } = attempt
+  const nameserver = code(attempt.nameserver)
   const plugin = attempt.plugins.at(-1)
   const [namespace, name] = service?.split('/') ?? []
-  const owner = service && `Service ${name} in namespace ${namespace}`
-  const prefix = rewritten ? `The name was rewritten to ${rewritten}. ` : ''
+  const owner = service && prose`Service ${code(name)} in namespace ${code(namespace)}`
+  const prefix = rewritten ? prose`The name was rewritten to ${code(withoutRoot(rewritten))}. ` : ''
   if (answers.length > 0)
-    return `${prefix}${plugin ? `CoreDNS’s ${plugin} plugin` : nameserver} answered${owner ? ` from ${owner}` : ''}.`
+    return prose`${prefix}${plugin ? `CoreDNS’s ${plugin} plugin` : nameserver} answered${owner ? prose` from ${owner}` : ''}.`
   if (attempt.withheld) return hiddenReason
   if (obstacle?.type === 'policy')
-    return `NetworkPolicy ${obstacle.policies.join(', ')} dropped the query before it reached CoreDNS.`
+    return prose`${policyNames(obstacle.policies)} dropped the query before it reached CoreDNS.`
   if (obstacle?.type === 'no-endpoints' && attempt.via === 'kube-system/kube-dns')
-    return `The query to ${nameserver} was rejected, because no CoreDNS pod was ready behind that Service.`
-  if (obstacle) return `The query to ${nameserver} never reached CoreDNS. ${obstacleTexts[obstacle.type][1]}`
-  if (error) return `The ${plugin} plugin failed: ${error}.`
-  if (status === undefined || status === 'no reply') return `${nameserver} did not reply.`
-  if (!attempt.server) return `It asked ${nameserver}, which is not the cluster’s DNS and knows no Services.`
+    return prose`The query to ${nameserver} was rejected, because no CoreDNS pod was ready behind that Service.`
+  if (obstacle) return prose`The query to ${nameserver} never reached CoreDNS. ${obstacleTexts[obstacle.type][1]}`
+  if (error) return prose`The ${plugin} plugin failed: ${literal(error)}.`
+  if (status === undefined || status === 'no reply') return prose`${nameserver} did not reply.`
+  if (!attempt.server) return prose`It asked ${nameserver}, which is not the cluster’s DNS and knows no Services.`
   if (attempt.unhandled || !plugin) return 'Nothing in the Corefile handled this name.'
   if (status === 'SERVFAIL' && plugin === 'kubernetes')
     return 'The kubernetes plugin had not been able to read the Services from the API server.'
   if (hasFailed(attempt)) return `The ${plugin} plugin replied ${status}.`
-  if (owner) return `${owner} had no such ${type} record. A headless Service lists only its ready pods.`
+  if (owner) return prose`${owner} had no such ${type} record. A headless Service lists only its ready pods.`
   if (plugin === 'cache') return 'The cache plugin repeated an earlier reply without records.'
   if (plugin === 'forward')
-    return `${prefix}No earlier plugin served this name, so the forward plugin sent it upstream.`
-  return `${prefix}The ${plugin} plugin had no ${status === 'NOERROR' ? `${type} record for this name` : 'such name'}.`
+    return prose`${prefix}No earlier plugin served this name, so the forward plugin sent it upstream.`
+  return prose`${prefix}The ${plugin} plugin had no ${status === 'NOERROR' ? `${type} record for this name` : 'such name'}.`
 }
 
 export interface LookupOutcome {
   readonly result: 'answered' | 'failed' | 'left the lab'
-  readonly headline: string
-  readonly reason: string
+  readonly headline: Prose
+  readonly reason: Prose
 }
 
 export function lookupOutcome(lookup: DnsLookup): LookupOutcome {
   const { client, name, attempts, isPublic } = lookup
   const who = capitalized(partyName(client))
-  const failed = (reason: string): LookupOutcome => ({
+  const failed = (reason: Prose): LookupOutcome => ({
     result: 'failed',
-    headline: `${who} could not resolve “${name}”.`,
+    headline: prose`${who} could not resolve ${code(name)}.`,
     reason,
   })
   const attempt = decisiveAttempt(lookup)
@@ -154,17 +166,21 @@ export function lookupOutcome(lookup: DnsLookup): LookupOutcome {
   const why = attemptText(attempt)
   if (attempt.answers.length > 0) {
     const suffix = attempt.name.startsWith(name) ? attempt.name.slice(name.length) : ''
-    const reason = suffix ? `Its search list added ${suffix}. ${why}` : why
-    return { result: 'answered', headline: `${who} looked up “${name}” and got ${replyText(attempt)}.`, reason }
+    const reason = suffix ? prose`Its search list added ${code(withoutRoot(suffix))}. ${why}` : why
+    return {
+      result: 'answered',
+      headline: prose`${who} looked up ${code(name)} and got ${code(attempt.answers[0])}${attempt.answers.length > 1 ? ' and more' : ''}.`,
+      reason,
+    }
   }
   if (hasFailed(attempt) || attempt.service) return failed(why)
   const other = namesake(lookup)
   if (other)
     return failed(
-      `That Service was in namespace ${other.namespace}, which is not in the pod’s search list. Use ${other.name}.${other.namespace}.`,
+      prose`That Service was in namespace ${code(other.namespace)}, which is not in the pod’s search list. Use ${code(`${other.name}.${other.namespace}`)}.`,
     )
   if (isPublic && attempts.some(({ leftLab }) => leftLab)) {
-    const headline = `${who} looked up “${name}”, and the query left the cluster.`
+    const headline = prose`${who} looked up ${code(name)}, and the query left the cluster.`
     return { result: 'left the lab', headline, reason: 'The internet’s DNS is not simulated.' }
   }
   const triedServices = !attempt.withheld && attempts.length > 1 && reachedRecords(lookup)

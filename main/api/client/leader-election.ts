@@ -227,7 +227,7 @@ class LeaseElection implements LeaderElection {
       at: this.#expiresAt,
       label: 'expires',
       event: 'the end of the lease',
-      sentence: `Lease ${this.#options.name} expires, and another candidate may take it`,
+      sentence: prose`Lease ${code(this.#options.name)} expires, and another candidate may take it`,
       condition: 'unless its holder renews it',
       isDiagnosis: true,
     }

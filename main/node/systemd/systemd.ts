@@ -3,6 +3,7 @@ import { objectKey } from '../../api/machinery/component-record.ts'
 import { exposeCountdowns, type OwnCountdown } from '../../api/machinery/countdowns.ts'
 import type { Machine } from '../../kernel/machine.ts'
 import { noteText, NotSimulatedError } from '../../kernel/not-simulated.ts'
+import { code, prose } from '../../text/marked-text.ts'
 import { DaemonGroup, declaredSource, processOf, type UnitDeclaration } from './daemon.ts'
 import { StartJobs, type JobResult } from './jobs.ts'
 import { onNotifyReady } from './notify.ts'
@@ -101,7 +102,7 @@ export class Systemd {
           at: restartsAt,
           label: 'unit restarts',
           event: `the restart of ${name}`,
-          sentence: `systemd tries again to start ${name}.service on ${machine}`,
+          sentence: prose`systemd tries again to start ${code(`${name}.service`)} on ${code(machine)}`,
           isDiagnosis: true,
         }
   }

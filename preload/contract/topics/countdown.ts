@@ -1,3 +1,4 @@
+import type { Prose } from '../../../main/text/marked-text.ts'
 import type { ObjectKey } from './records.ts'
 
 /** Something that a component's timer will do to an object. Only `condition` may name a cause. */
@@ -14,9 +15,9 @@ export interface Countdown {
   /** The whole wait, where it has a name: `300 s of toleration`. */
   readonly wait?: string
   /** Completes "In 4:12, …": `Pod web-7pdk4 is evicted`. */
-  readonly sentence: string
+  readonly sentence: Prose
   /** `unless worker-2 comes back` */
-  readonly condition?: string
+  readonly condition?: Prose
   /** That it counts at all gives a fault away, as with a unit that keeps failing. */
   readonly isDiagnosis?: true
 }

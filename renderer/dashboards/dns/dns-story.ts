@@ -2,9 +2,7 @@ import type { HistoryRecord } from '../../../preload/contract/history.ts'
 import { capitalized } from '../../../preload/contract/letter-case.ts'
 import {
   attemptText,
-  decisiveAttempt,
   lookupOutcome,
-  namesake,
   partyName,
   replyText,
   shownName,
@@ -15,7 +13,7 @@ import type {
   DnsServer,
   DnsServiceRecord,
 } from '../../../preload/contract/topics/node-network.ts'
-import { code, withCode } from '../../../main/text/marked-text.ts'
+import { code, prose, unmarked } from '../../../main/text/marked-text.ts'
 import { isSystemService, type Story } from '../node/story.ts'
 import { tense } from '../picture/tense.ts'
 
@@ -99,26 +97,17 @@ const marks = { answered: 'running', failed: 'failed', 'left the lab': 'unknown'
 export function lookupStory(lookup: DnsLookup): Story {
   const { client, name, candidates, attempts } = lookup
   const { result, headline, reason } = lookupOutcome(lookup)
-  const attempt = decisiveAttempt(lookup)
-  const other = namesake(lookup)
-  const names = [
-    client.pod ? shownName(client.pod) : client.machine,
-    attempt?.answers[0],
-    attempt?.nameserver,
-    ...(attempt?.service?.split('/') ?? []),
-    ...(other ? [other.namespace, `${other.name}.${other.namespace}`] : []),
-  ]
   const search =
     candidates.length > 1
       ? `The search list in its /etc/resolv.conf made ${candidates.length} names to try.`
       : 'It used no search list for this name.'
   return {
     mark: marks[result],
-    text: withCode(headline, names),
-    cause: result === 'answered' ? undefined : withCode(reason, names),
+    text: headline,
+    cause: result === 'answered' ? undefined : reason,
     steps: [
-      `${capitalized(partyName(client))} looked up “${name}”. ${search}`,
-      ...attempts.map((each) => `${each.name}: ${replyText(each)}. ${attemptText(each)}`),
+      unmarked(prose`${capitalized(partyName(client))} looked up “${name}”. ${search}`),
+      ...attempts.map((each) => `${each.name}: ${replyText(each)}. ${unmarked(attemptText(each))}`),
     ],
   }
 }

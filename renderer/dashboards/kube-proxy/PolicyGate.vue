@@ -3,6 +3,7 @@ import { ShieldCheck, ShieldX } from '@lucide/vue'
 import { computed } from 'vue'
 import { policyText } from '../../../preload/contract/network-wording.ts'
 import type { PolicyVerdict } from '../../../preload/contract/topics/node-network.ts'
+import { unmarked } from '../../../main/text/marked-text.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import ShortName from '../picture/ShortName.vue'
@@ -22,7 +23,7 @@ const policy = computed(() => ({
   <button
     class="tile"
     :class="{ broken: !verdict.allowed }"
-    :title="policyText(verdict)"
+    :title="unmarked(policyText(verdict))"
     @click="navigation.selectObject(policy)"
   >
     <component :is="verdict.allowed ? ShieldCheck : ShieldX" :size="13" />

@@ -2,6 +2,7 @@ import type { HistoryRecord } from '../../../preload/contract/history.ts'
 import { capitalized } from '../../../preload/contract/letter-case.ts'
 import {
   destinationName,
+  dialedName,
   failureText,
   partyName,
   pickText,
@@ -14,7 +15,7 @@ import type {
   ServiceConnection,
   ServiceRule,
 } from '../../../preload/contract/topics/node-network.ts'
-import { code, withCode } from '../../../main/text/marked-text.ts'
+import { code, joined, prose, unmarked } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
 import { type Story } from '../node/story.ts'
 import { tense } from '../picture/tense.ts'
@@ -33,13 +34,13 @@ export const endpointOf = (endpoints: readonly RuleEndpoint[], pod: string | und
 export function connectionStory(connection: ServiceConnection): Story {
   const { client, dialed, rule, mode, destination, source, policies, isQuery } = connection
   const who = capitalized(partyName(client))
-  const target = rule ? `Service ${shownName(rule.name)}` : dialed
+  const target = dialedName(connection)
   const isIpvs = mode === 'ipvs'
   const picker = isIpvs ? 'IPVS' : 'The rule'
-  const steps = [`${who} dialed ${dialed}.`]
+  const steps = [prose`${who} dialed ${dialed}.`]
   if (rule) {
     const matched = isIpvs ? 'the IPVS virtual server that kube-proxy created' : 'the rule that kube-proxy wrote'
-    steps.push(`The node’s kernel matched ${matched} for ${target}.`)
+    steps.push(prose`The node’s kernel matched ${matched} for ${target}.`)
   }
   if (rule && destination) {
     const masquerade =
@@ -50,21 +51,21 @@ export function connectionStory(connection: ServiceConnection): Story {
     )
   } else if (destination) steps.push('No Service rule matched, so the address stayed the same.')
 
-  const pods = [client.pod, destination?.owner?.pod].map((pod) => pod && shownName(pod))
-  const marked = (text: string): string =>
-    withCode(text, [...pods, client.machine, rule && shownName(rule.name), dialed, destination?.text])
   const reason = failureText(connection)
   if (reason) {
-    const text = marked(`${who} could not ${isQuery ? 'send a DNS query' : 'connect'} to ${target}.`)
-    return { mark: 'failed', text, cause: marked(reason), steps: [...steps, reason] }
+    const text = prose`${who} could not ${isQuery ? 'send a DNS query' : 'connect'} to ${target}.`
+    return { mark: 'failed', text, cause: reason, steps: [...steps, reason].map(unmarked) }
   }
   const owner = destinationName(connection)
   steps.push(
-    [...policies.map(policyText), `The packet reached ${owner}. It never passed through kube-proxy itself.`].join(' '),
+    joined(
+      [...policies.map(policyText), prose`The packet reached ${owner}. It never passed through kube-proxy itself.`],
+      ' ',
+    ),
   )
-  const way = rule ? `the rules chose ${owner}` : 'no rule changed the address'
-  const text = marked(`${who} ${isQuery ? 'sent a DNS query' : 'connected'} to ${target}, and ${way}.`)
-  return { mark: 'running', text, steps }
+  const way = rule ? prose`the rules chose ${owner}` : 'no rule changed the address'
+  const text = prose`${who} ${isQuery ? 'sent a DNS query' : 'connected'} to ${target}, and ${way}.`
+  return { mark: 'running', text, steps: steps.map(unmarked) }
 }
 
 /** Completes "connections". */

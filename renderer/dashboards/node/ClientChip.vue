@@ -2,6 +2,7 @@
 import { capitalized } from '../../../preload/contract/letter-case.ts'
 import { partyName } from '../../../preload/contract/network-wording.ts'
 import type { NetworkClient } from '../../../preload/contract/topics/node-network.ts'
+import { unmarked } from '../../../main/text/marked-text.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import NodeName from '../picture/NodeName.vue'
 import WorkedPod from '../picture/WorkedPod.vue'
@@ -14,5 +15,5 @@ const cluster = useCluster()
 <template>
   <WorkedPod v-if="client.pod" :pod="client.pod" :lit="lit" />
   <NodeName v-else-if="cluster.nodes.some(({ metadata }) => metadata.name === client.machine)" :name="client.machine" />
-  <span v-else class="tile clip">{{ capitalized(partyName(client)) }}</span>
+  <span v-else class="tile clip">{{ capitalized(unmarked(partyName(client))) }}</span>
 </template>

@@ -1,5 +1,6 @@
 import { clockText } from '../../../main/text/time.ts'
 import type { Countdown } from '../../../preload/contract/topics/countdown.ts'
+import { prose, unmarked } from '../../../main/text/marked-text.ts'
 
 /** The px that a countdown's time takes alone. */
 export const briefCountdownWidth = 36
@@ -9,4 +10,4 @@ export const countdownWidth = ({ label }: Countdown): number => briefCountdownWi
 
 /** It gives the time of day, so that it does not change each second. */
 export const countdownTitle = ({ at, sentence, condition }: Countdown): string =>
-  `At ${clockText(at)}, ${sentence}${condition ? `, ${condition}` : ''}.`
+  unmarked(prose`At ${clockText(at)}, ${sentence}${condition ? prose`, ${condition}` : ''}.`)

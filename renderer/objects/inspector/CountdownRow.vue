@@ -2,6 +2,7 @@
 import { FastForward, Timer } from '@lucide/vue'
 import { computed } from 'vue'
 import type { Countdown } from '../../../preload/contract/topics/countdown.ts'
+import { unmarked } from '../../../main/text/marked-text.ts'
 import { useCountdowns } from '../../shared/stores/countdowns.ts'
 
 /** What a component's timer will do to the inspected object. */
@@ -16,7 +17,8 @@ const isInReach = computed(() => countdowns.isInReach(props.countdown))
     <Timer :size="14" aria-hidden="true" />
     <p role="timer">
       <b>In {{ remaining }}</b
-      >, {{ countdown.sentence }}<span v-if="countdown.condition" class="second">, {{ countdown.condition }}</span
+      >, {{ unmarked(countdown.sentence)
+      }}<span v-if="countdown.condition" class="second">, {{ unmarked(countdown.condition) }}</span
       >.
     </p>
     <button

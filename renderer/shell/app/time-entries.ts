@@ -1,4 +1,5 @@
 import { FastForward, Timer } from '@lucide/vue'
+import { unmarked } from '../../../main/text/marked-text.ts'
 import type { PaletteEntry } from '../../shared/design/palette-entry.ts'
 import { phrased } from '../../shared/search/phrasings.ts'
 import { useCountdowns } from '../../shared/stores/countdowns.ts'
@@ -24,7 +25,7 @@ export function skipEntries(): PaletteEntry[] {
     id: `skip ${countdown.event}`,
     title: `Skip to ${countdown.event}`,
     hint: 'time',
-    detail: `${countdown.sentence}.`,
+    detail: `${unmarked(countdown.sentence)}.`,
     minor: true,
     document: { ...phrased('skip'), id: `skip ${countdown.event}`, around: countdown.event },
     warning: 'The clock runs ahead.',

@@ -70,7 +70,7 @@ const diagnoses: Readonly<Record<string, RegExp>> = {
   reference: /refers to Secret keys, which does not exist/,
   link: /Secret keys, Not found/,
   pull: /could not pull image \S+ for pod typo\.(?!.*The reason is hidden)/,
-  policy: /NetworkPolicy “closed” restricted/,
+  policy: /NetworkPolicy closed restricted/,
   lookup: /Use db\.kube-public/,
 }
 /** The names of controls that change the cluster. */

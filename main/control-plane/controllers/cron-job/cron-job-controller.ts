@@ -109,7 +109,7 @@ class CronJobs {
         at,
         label: 'runs',
         event: 'the next run',
-        sentence: `CronJob ${cronJob.metadata.name} creates a Job`,
+        sentence: prose`CronJob ${code(cronJob.metadata.name)} creates a Job`,
         ...(step === 'forbidden' && { condition: 'if its last Job has finished by then' }),
       }
     })

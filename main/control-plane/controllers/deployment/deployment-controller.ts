@@ -32,6 +32,7 @@ import {
   rolloutStatus,
   withDeploymentCondition,
 } from '../../../api/workloads/deployment/status.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 import { restingSentence, rollingReason, sizeReason, sizeText, statusReason } from './reason.ts'
 import { historyLimitReason } from '../framework/controller-revisions.ts'
 import { endsRollout, keepsOldPods, waitsForOldPods, waitsWhilePaused } from './decisions.ts'
@@ -272,7 +273,7 @@ class DeploymentController {
         at,
         label: 'times out',
         event: 'the progress deadline',
-        sentence: `Deployment ${deployment.metadata.name} reports ProgressDeadlineExceeded`,
+        sentence: prose`Deployment ${code(deployment.metadata.name)} reports ProgressDeadlineExceeded`,
         condition: 'unless its rollout makes progress',
       }
     })

@@ -2,6 +2,7 @@ import type { ControllerContext } from '../../../api/client/controller.ts'
 import type { Pod } from '../../../api/generated/types.ts'
 import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import { podAvailableAt } from '../../../api/machinery/pod.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 
 /** Counts down minReadySeconds on each of a workload's pods that is ready and not yet available. */
 export function countDownAvailability(
@@ -18,7 +19,7 @@ export function countDownAvailability(
         at,
         label: 'available',
         event: 'the end of minReadySeconds',
-        sentence: `Pod ${pod.metadata.name} counts as available`,
+        sentence: prose`Pod ${code(pod.metadata.name)} counts as available`,
         condition: 'if it stays ready',
       }))
   }

@@ -4,6 +4,7 @@ import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import type { PendingAction } from '../../../api/machinery/countdowns.ts'
 import { conditionOf } from '../../../api/machinery/conditions.ts'
 import { formatTime } from '../../../api/machinery/time.ts'
+import { code, prose, type Prose } from '../../../text/marked-text.ts'
 
 /**
  * Sets the DisruptionTarget condition on a pod before its deletion. `failed` also sets phase Failed, for pods that no
@@ -39,6 +40,12 @@ export async function disruptPod(
   )
 }
 
-export function evictionCountdown({ metadata }: Pod, at: number, condition: string): PendingAction {
-  return { at, label: 'evicted', event: 'the eviction', sentence: `Pod ${metadata.name} is evicted`, condition }
+export function evictionCountdown({ metadata }: Pod, at: number, condition: Prose): PendingAction {
+  return {
+    at,
+    label: 'evicted',
+    event: 'the eviction',
+    sentence: prose`Pod ${code(metadata.name)} is evicted`,
+    condition,
+  }
 }

@@ -455,7 +455,7 @@ class Autoscaler {
         at,
         label: `scales ${direction}`,
         event: `the scale-${direction}`,
-        sentence: `${target.kind} ${target.name} is scaled ${direction} from ${count}`,
+        sentence: prose`${target.kind} ${code(target.name)} is scaled ${direction} from ${count}`,
         condition: `if its metrics stay ${wanted < count ? 'below' : 'above'} their target`,
       }
     })

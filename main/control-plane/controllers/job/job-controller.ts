@@ -251,14 +251,14 @@ class Jobs {
         at: now + backoffMs,
         label: 'retries',
         event: 'the next attempt',
-        sentence: `Job ${name} creates another pod`,
+        sentence: prose`Job ${code(name)} creates another pod`,
       }))
     if (deadlineMs !== undefined)
       this.#context.countDown(keyOf(job), jobKind, job, () => ({
         at: now + deadlineMs,
         label: 'fails',
         event: 'the deadline',
-        sentence: `Job ${name} reaches its activeDeadlineSeconds and fails`,
+        sentence: prose`Job ${code(name)} reaches its activeDeadlineSeconds and fails`,
         condition: 'unless it finishes first',
       }))
   }

@@ -164,7 +164,9 @@ class NodeLifecycleController {
       label: isReady ? 'NotReady' : 'Unknown',
       event: 'the end of the grace period',
       ...(isReady && { wait: `${seconds(this.#graceMs)} without a heartbeat` }),
-      sentence: isReady ? `Node ${name} is marked NotReady` : `the conditions of Node ${name} become Unknown`,
+      sentence: isReady
+        ? prose`Node ${code(name)} is marked NotReady`
+        : prose`the conditions of Node ${code(name)} become Unknown`,
       condition: 'unless its kubelet sends a heartbeat',
     }
   }

@@ -14,7 +14,7 @@ import { indexByNode, podsOnNode } from '../framework/pods-by-node.ts'
 import { seconds } from '../../../api/client/loop/wording.ts'
 import { emitWait, objectKeyOf, type OwnDecision } from '../../../api/machinery/component-record.ts'
 import type { Reason } from '../../../api/client/reconcile-record.ts'
-import { code, prose } from '../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../text/marked-text.ts'
 
 /**
  * Evicts pods from nodes with NoExecute taints that they do not tolerate, or whose toleration has expired. Follows
@@ -137,10 +137,10 @@ class TaintEvictionController {
   }
 }
 
-function conditionOn(node: Node): string {
+function conditionOn(node: Node): Prose {
   const { name } = node.metadata
   const isDown = evicting(node).every(({ key }) => /^node\.kubernetes\.io\/(unreachable|not-ready)$/.test(key))
-  return isDown ? `unless ${name} comes back` : `unless ${name} loses its NoExecute taint`
+  return isDown ? prose`unless ${code(name)} comes back` : prose`unless ${code(name)} loses its NoExecute taint`
 }
 
 /** `stayMs` is undefined if the pod may stay for ever. */

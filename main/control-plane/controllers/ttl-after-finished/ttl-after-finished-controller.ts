@@ -6,6 +6,7 @@ import { keyOf, splitKey } from '../../../api/machinery/object.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
 import { parseTime } from '../../../api/machinery/time.ts'
 import { emitWait, objectKeyOf } from '../../../api/machinery/component-record.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 
 /** Deletes Jobs and their pods ttlSecondsAfterFinished after they finish. Follows pkg/controller/ttlafterfinished. */
 export const ttlAfterFinishedController = defineController({
@@ -27,7 +28,12 @@ export const ttlAfterFinishedController = defineController({
         const { namespace, name } = job.metadata
         const at = expiryOf(jobs.get(namespace, name) ?? job)
         if (at === undefined) return undefined
-        return { at, label: 'deleted', event: 'the deletion', sentence: `Job ${name} is deleted with its pods` }
+        return {
+          at,
+          label: 'deleted',
+          event: 'the deletion',
+          sentence: prose`Job ${code(name)} is deleted with its pods`,
+        }
       })
     const add = (job: Job): void => {
       const at = expiryOf(job)

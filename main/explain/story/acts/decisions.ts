@@ -3,6 +3,7 @@ import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import { machineOf } from '../../../../preload/contract/process-id.ts'
 import type { ComponentDecision, Handover, Wait } from '../../../../preload/contract/topics/decisions.ts'
 import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
+import { failureText } from '../../../../preload/contract/network-wording.ts'
 import { cloudWords } from '../../../../preload/contract/work-wording.ts'
 import { kindOfKey } from '../../../api/machinery/component-record.ts'
 import { groupBy } from '../../objects/group-by.ts'
@@ -10,7 +11,6 @@ import { shortKind } from '../../objects/short-kind.ts'
 import { code, joined, literal, prose, type Prose } from '../../../text/marked-text.ts'
 import { decisionSentence } from './decision-sentences.ts'
 import type { ActOf, StoryEvent } from './event.ts'
-import { markedFailure } from './network.ts'
 import { plural } from '../../../text/plural.ts'
 import {
   listedNames,
@@ -118,7 +118,7 @@ function waitText(wait: Wait, actor: string): Prose {
   if (wait.type === 'absence') return `, because no ${actor} was running.`
   // The clause is in the present tense, and no longer holds.
   if (wait.type === 'decision') return prose`. At that time, ${whom(actor)} reported that ${wait.decision.saw}.`
-  if (wait.connection) return prose` to connect. ${markedFailure(wait.connection)}`
+  if (wait.connection) return prose` to connect. ${failureText(wait.connection)}`
   return ` for a name lookup, which depends on ${objectsText([wait.target])}.`
 }
 

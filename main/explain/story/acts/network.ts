@@ -1,26 +1,18 @@
 /** The words for endpoints, Service rules, lookups and connections. */
 import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import {
-  attemptText,
-  decisiveAttempt,
   destinationName,
+  dialedName,
   failureText,
   lookupOutcome,
-  namesake,
   partyName,
   pickText,
   policyText,
-  shownName,
 } from '../../../../preload/contract/network-wording.ts'
 import { machineOf } from '../../../../preload/contract/process-id.ts'
-import type {
-  DnsAttempt,
-  NetworkClient,
-  RuleChange,
-  ServiceConnection,
-} from '../../../../preload/contract/topics/node-network.ts'
+import type { RuleChange } from '../../../../preload/contract/topics/node-network.ts'
 import { counted, rateText } from '../../../text/number.ts'
-import { code, prose, withCode, type Prose } from '../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../text/marked-text.ts'
 import type { ActOf } from './event.ts'
 import { listed, listedNames, objectsText, oneOr, reasoned, who, whom, type Group, type Words } from './phrases.ts'
 
@@ -40,8 +32,8 @@ export function endpointsWords({ events, shown }: Group<ActOf<'endpoints'>>): Wo
 
   /** A step names the pods and the slice, and a chapter counts the pods. */
   function wordsOf(
-    sentenceOf: (names: string) => Prose,
-    action: (names: string) => string,
+    sentenceOf: (names: Prose) => Prose,
+    action: (names: Prose) => Prose,
   ): Pick<Words, 'sentence' | 'forms'> {
     const short = objectsText(pods, 1)
     return {
@@ -56,7 +48,7 @@ export function endpointsWords({ events, shown }: Group<ActOf<'endpoints'>>): Wo
       title: 'Endpoints ready',
       ...wordsOf(
         (names) => prose`${names} ${cause} as ready, so ${actor} adds ${them} to ${endpoints}.`,
-        (names) => `adds ${names} to`,
+        (names) => prose`adds ${names} to`,
       ),
       clause: { is: [prose`joins ${service}`, prose`join ${service}`] },
     }
@@ -70,13 +62,13 @@ export function endpointsWords({ events, shown }: Group<ActOf<'endpoints'>>): Wo
     ? ` That leaves ${ready === 0 ? 'no ready endpoint' : counted(ready, 'ready endpoint')}.`
     : ''
   const cause = services.length === 1 ? events.at(-1)!.saw : undefined
-  const sentenceOf = (names: string): Prose =>
+  const sentenceOf = (names: Prose): Prose =>
     state
       ? prose`${names} ${are} ${state}, so ${actor} removes ${them} from ${endpoints}.${rest}`
       : reasoned(actor, cause, prose`removes ${names} from ${endpoints}`)
   return {
     title: 'Endpoints withdrawn',
-    ...wordsOf(sentenceOf, (names) => `removes ${names} from`),
+    ...wordsOf(sentenceOf, (names) => prose`removes ${names} from`),
     clause: { is: [prose`leaves ${service}`, prose`leave ${service}`] },
   }
 }
@@ -103,7 +95,7 @@ function serviceRulesSentence(change: RuleChange, service: Prose, nodes: string)
     case 'updated':
       return prose`${service} has changed, so kube-proxy rewrites the rules for it.${routeText(change)}`
     case 'removed':
-      return `${service} is gone or has no cluster IP, so kube-proxy removes the rules for it from ${nodes}.`
+      return prose`${service} is gone or has no cluster IP, so kube-proxy removes the rules for it from ${nodes}.`
   }
 }
 
@@ -114,7 +106,7 @@ export function rulesWords({ events, shown, count }: Group<ActOf<'rules'>>): Wor
   const nodes = count === 1 ? 'one node' : `${atLeast}${count} nodes`
   const names = [...new Set(events.map(({ act }) => act.change.service.split('/')[1]!))]
   const services = prose`${names.length > 1 ? 'Services' : 'Service'} ${listedNames(names)}`
-  const podsOf = (side: 'added' | 'removed'): string =>
+  const podsOf = (side: 'added' | 'removed'): Prose =>
     objectsText(
       events.flatMap(({ act }) =>
         act.change[side].flatMap(({ owner }) => (owner?.pod ? (`Pod/${owner.pod}` as const) : [])),
@@ -152,61 +144,23 @@ export function rulesWords({ events, shown, count }: Group<ActOf<'rules'>>): Wor
 export function routesWords({ events, shown }: Group<ActOf<'routes'>>): Words {
   const objects = objectsText(events.flatMap(({ about }) => about).sort(), 3)
   return shown.act.isRemoved
-    ? { title: 'Routes removed', sentence: `The proxy removes the rules of ${objects} from its route table.` }
+    ? { title: 'Routes removed', sentence: prose`The proxy removes the rules of ${objects} from its route table.` }
     : {
         title: 'Routes loaded',
-        sentence: `The proxy loads the rules of ${objects} into its route table, and matches new requests against them.`,
+        sentence: prose`The proxy loads the rules of ${objects} into its route table, and matches new requests against them.`,
       }
 }
 
-const namesOf = (party: NetworkClient | undefined): string[] =>
-  party ? [party.pod ? shownName(party.pod) : party.machine] : []
-
-const markedParty = (party: NetworkClient): Prose => withCode(partyName(party), namesOf(party))
-
-const markedDestination = (connection: ServiceConnection): Prose =>
-  connection.destination?.owner ? markedParty(connection.destination.owner) : code(destinationName(connection))
-
-/** Says why a connection failed, as marked text. */
-export function markedFailure(connection: ServiceConnection): Prose {
-  const { client, destination } = connection
-  const names = [...namesOf(client), ...namesOf(destination?.owner), destination?.text]
-  return withCode(failureText(connection) ?? '', names)
-}
-
-const namesInAttempt = ({ answers, nameserver, rewritten, service, obstacle }: DnsAttempt): (string | undefined)[] => [
-  answers[0],
-  nameserver,
-  rewritten?.replace(/\.$/, ''),
-  ...(service?.split('/') ?? []),
-  ...(obstacle?.type === 'policy' ? obstacle.policies : []),
-]
-
-/** Says how a DNS query ended, as marked text. */
-export const markedAttempt = (attempt: DnsAttempt): Prose => withCode(attemptText(attempt), namesInAttempt(attempt))
-
 export function resolvedWords({ shown }: Group<ActOf<'resolved'>>): Words {
-  const { lookup } = shown.act
-  const { result, ...plain } = lookupOutcome(lookup)
-  const attempt = decisiveAttempt(lookup)
-  const other = namesake(lookup)
-  const names = [
-    ...namesOf(lookup.client),
-    ...(attempt ? [...namesInAttempt(attempt), attempt.name.slice(lookup.name.length).replace(/\.$/, '')] : []),
-    ...(other ? [other.namespace, `${other.name}.${other.namespace}`] : []),
-  ]
-  const [headline, reason] = [withCode(plain.headline, names), withCode(plain.reason, names)]
+  const { result, headline, reason } = lookupOutcome(shown.act.lookup)
   const title = { answered: 'Name resolved', failed: 'Lookup failed', 'left the lab': 'Lookup forwarded' }[result]
   return { title, sentence: prose`${headline} ${reason}`, forms: [prose`${headline} ${reason}`, headline] }
 }
 
 export const allowedWords = ({ shown: { act } }: Group<ActOf<'allowed'>>): Words => ({
   title: `${capitalized(act.verdict.direction)} allowed`,
-  sentence: withCode(policyText(act.verdict), [shownName(act.verdict.pod)]),
+  sentence: policyText(act.verdict),
 })
-
-const dialedName = ({ rule, dialed }: ServiceConnection): Prose =>
-  rule ? prose`Service ${code(shownName(rule.name))}` : code(dialed)
 
 export function connectionWords({
   events,
@@ -215,16 +169,16 @@ export function connectionWords({
 }: Group<ActOf<'picked' | 'arrived' | 'connected' | 'blocked'>>): Words {
   const { type, connection } = shown.act
   const { client, rule, dialed, destination, isFirst } = connection
-  const caller = capitalized(markedParty(client))
-  const targets = listed(events.map(({ act }) => markedDestination(act.connection)).sort())
+  const caller = capitalized(partyName(client))
+  const targets = listed(events.map(({ act }) => destinationName(act.connection)).sort())
   const noun = 'Connection'
   const failure = prose`${caller} could not connect to ${dialedName(connection)}.`
   if (type === 'blocked')
     return {
       noun,
       title: 'failed',
-      sentence: prose`${failure} ${markedFailure(connection)}`,
-      forms: [prose`${failure} ${markedFailure(connection)}`, failure],
+      sentence: prose`${failure} ${failureText(connection)}`,
+      forms: [prose`${failure} ${failureText(connection)}`, failure],
     }
   if (type === 'picked')
     return {
@@ -237,19 +191,19 @@ export function connectionWords({
     const route = rule
       ? 'It did not pass through kube-proxy, which only writes the rules.'
       : 'It went there directly, without a Service rule.'
-    const sentence = prose`The connection from ${markedParty(client)} reached ${targets}${count > 1 ? '' : prose` at ${code(destination?.text)}`}. ${route}`
+    const sentence = prose`The connection from ${partyName(client)} reached ${targets}${count > 1 ? '' : prose` at ${code(destination?.text)}`}. ${route}`
     return {
       noun,
       title: 'arrived',
       sentence,
-      forms: [prose`The connection from ${markedParty(client)} reached ${targets}.`],
+      forms: [prose`The connection from ${partyName(client)} reached ${targets}.`],
     }
   }
-  const [through, target] = [rule ? prose` through ${dialedName(connection)}` : '', markedDestination(connection)]
+  const [through, target] = [rule ? prose` through ${dialedName(connection)}` : '', destinationName(connection)]
   return isFirst
     ? {
         title: 'First connection',
-        sentence: prose`${capitalized(target)} got its first connection, from ${markedParty(client)}${through}.`,
+        sentence: prose`${capitalized(target)} got its first connection, from ${partyName(client)}${through}.`,
       }
     : {
         noun,
@@ -263,11 +217,11 @@ export function loadedWords({ shown: { act, about } }: Group<ActOf<'loaded'>>): 
   if (act.callsPerSecond === 0)
     return {
       title: 'Load falls',
-      sentence: `${client} was the main client of ${service}.`,
+      sentence: prose`${client} was the main client of ${service}.`,
     }
   const rate = `about ${rateText(act.callsPerSecond)} times per second`
   return {
     title: 'Load rises',
-    sentence: `${client} calls ${service} ${rate}, which is more than all other pods together.`,
+    sentence: prose`${client} calls ${service} ${rate}, which is more than all other pods together.`,
   }
 }

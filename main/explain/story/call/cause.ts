@@ -1,7 +1,6 @@
 /** Asks the diagnosis why a call failed, and finds the box of the picture that decided it. */
 import type { ShownFinding, Suspect } from '../../../../preload/contract/finding.ts'
-import { decisiveAttempt } from '../../../../preload/contract/network-wording.ts'
-import { markedAttempt } from '../acts/network.ts'
+import { attemptText, decisiveAttempt } from '../../../../preload/contract/network-wording.ts'
 import type { PodName } from '../../../../preload/contract/evidence.ts'
 import { workloadKey } from '../../../api/machinery/workloads.ts'
 import type { CallTrace } from '../../../kernel/network/call-trace.ts'
@@ -63,7 +62,7 @@ function choiceOf(
 function ownSentence({ call, words }: HopDecision): Prose {
   const attempt = words.type === 'lookup' && !call.dialed ? decisiveAttempt(call.lookup!) : undefined
   if (attempt) {
-    const reply = markedAttempt(attempt)
+    const reply = attemptText(attempt)
     return words.failed ? prose`${words.sentence} ${reply}` : reply
   }
   const rule = serviceHopOf(call)
@@ -86,5 +85,5 @@ export function causeOf(call: CallTrace, decisions: readonly HopDecision[], atCa
   // A finding about an object or a component does not say where this call stopped.
   const stop = finding.code === 'wrong-port' ? last : decision
   const lead = found.call ? '' : prose`${stop.words.sentence} `
-  return { decision, sentence: lead + finding.cause, field, finding }
+  return { decision, sentence: prose`${lead}${finding.cause}`, field, finding }
 }

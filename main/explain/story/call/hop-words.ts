@@ -105,7 +105,7 @@ export function lookupWords(
     comparisonKey,
     detail: `from ${attempt!.server ? 'CoreDNS' : attempt!.nameserver}`,
     sentence: prose`${who} looked up ${code(name)}${full}.${headless}`,
-    facts: [...asked.facts, ['Answer', why]],
+    facts: [...asked.facts, ['Answer', unmarked(why)]],
   }
 }
 
@@ -133,13 +133,13 @@ export function balancerWords(
       'spec.externalTrafficPolicy',
     ],
     none: [`port ${from.port} → nodePort ${to?.port}`, 'passed the connection to a node port', 'spec.type'],
-  }[refusal ?? 'none'] as [string, string, string]
+  }[refusal ?? 'none'] as [string, Prose, string]
   const detail = to ? `picks 1 of ${counted(choices, 'healthy node')}` : titleOf(service)
   return {
     ...common,
     title,
     detail,
-    sentence: `The load balancer ${does}.`,
+    sentence: prose`The load balancer ${does}.`,
     field: fieldIn(service, field, atCall),
     failed: !to,
   }

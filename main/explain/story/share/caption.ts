@@ -4,7 +4,7 @@ import type { Outcome, Story } from '../../../../preload/contract/story.ts'
 import type { Countdown } from '../../../../preload/contract/topics/countdown.ts'
 import { isSystemNamespace } from '../../objects/workloads.ts'
 import type { Upcoming } from '../storyboard/upcoming.ts'
-import { code, literal, prose, withCode, type Prose } from '../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../text/marked-text.ts'
 
 /** The soonest countdown of the objects that a story waits for. `countdowns` is sorted, soonest first. */
 export function nextEventOf(story: Story | undefined, countdowns: readonly Countdown[]): Countdown | undefined {
@@ -29,16 +29,8 @@ export function titleBeside({ type, title }: Outcome, command: CommandSummary | 
   return name ? `The command${title.slice(name.length)}` : title
 }
 
-/** Words a countdown as marked text. Its own words are plain, because tooltips show them too. */
-export function countdownSentence({ object, sentence, condition }: Countdown, remaining: string): Prose {
-  const name = object.slice(object.lastIndexOf('/') + 1)
-  const event = condition ? `${sentence}, ${condition}` : sentence
-  if (event.includes('`')) return prose`In ${remaining}, ${literal(event)}.`
-  const marked = withCode(event, [name]).replace(/(?<=unless )(?!it )\S+(?= comes back| loses its)/, (node) =>
-    code(node),
-  )
-  return `In ${remaining}, ${marked}.`
-}
+export const countdownSentence = ({ sentence, condition }: Countdown, remaining: string): Prose =>
+  prose`In ${remaining}, ${sentence}${condition ? prose`, ${condition}` : ''}.`
 
 /**
  * The countdown comes last, and a narrow window drops it first. `remainingText` is called only if there is a next

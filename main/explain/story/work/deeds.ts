@@ -8,6 +8,7 @@ import type { RecordKind } from '../../../../preload/contract/topics/records.ts'
 import { cloudWords, criWords } from '../../../../preload/contract/work-wording.ts'
 import { isSystemNamespace } from '../../../api/machinery/system-namespace.ts'
 import { counted, kindCount } from '../../../text/number.ts'
+import { unmarked } from '../../../text/marked-text.ts'
 import { factsOf, type StoredRecord } from '../../observer/history/record-store.ts'
 import { componentOf } from '../read/actors.ts'
 
@@ -215,7 +216,7 @@ const kubeProxy: Readers = {
     const service = `Service ${nameIn(rule.name.replace(/:.*/, ''))}`
     if (!destination)
       return [{ title: words(`Its rules for ${service} stopped # connection`), label: `to ${dialed}`, failed: true }]
-    const label = `to ${destination.owner ? partyName(destination.owner) : destination.text}`
+    const label = `to ${destination.owner ? unmarked(partyName(destination.owner)) : destination.text}`
     if (isQuery)
       return [{ title: words('Its rules forwarded # DNS_lookup'), label, note: onNode(record), isRoutine: true }]
     return [{ title: words(`Its rules for ${service} forwarded # connection`), label }]
@@ -229,7 +230,7 @@ const dns: Readers = {
     if (answer) return [{ ...deed, title: words('Answered # lookup'), note: `→ ${answer}` }]
     const isAnswered = attempts.some(({ server }) => server)
     const title = words(isAnswered ? 'Had no address for # lookup' : 'Did not answer # lookup')
-    return [{ ...deed, title, note: `from ${partyName(client)}`, failed: true }]
+    return [{ ...deed, title, note: `from ${unmarked(partyName(client))}`, failed: true }]
   },
   // CoreDNS records no watch event, but the API server records who got it.
   request({ summary: { resource }, effect, watchers, key }) {

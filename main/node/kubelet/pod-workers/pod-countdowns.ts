@@ -1,5 +1,6 @@
 import type { PodShutdown } from '../../../../preload/contract/topics/pod-lanes.ts'
 import type { PendingAction } from '../../../api/machinery/countdowns.ts'
+import { code, prose } from '../../../text/marked-text.ts'
 import type { FirstProbe } from '../prober/prober.ts'
 import type { StartFailure } from '../status/container-statuses.ts'
 
@@ -17,13 +18,13 @@ export function backOffCountdown(
       at,
       label: 'restarts',
       event: 'the restart',
-      sentence: `container ${container} of Pod ${pod} starts again`,
+      sentence: prose`container ${code(container)} of Pod ${code(pod)} starts again`,
     }
   return {
     at,
     label: 'pulls again',
     event: 'the next pull',
-    sentence: `the kubelet tries again to pull the image of Pod ${pod}`,
+    sentence: prose`the kubelet tries again to pull the image of Pod ${code(pod)}`,
     condition: 'unless its image is changed first',
   }
 }
@@ -33,7 +34,7 @@ export function probeCountdown(pod: string, { container, type, at }: FirstProbe)
     at,
     label: 'probed',
     event: 'the first probe',
-    sentence: `container ${container} of Pod ${pod} gets its first ${type} probe`,
+    sentence: prose`container ${code(container)} of Pod ${code(pod)} gets its first ${type} probe`,
   }
 }
 
@@ -42,7 +43,7 @@ export function deadlineCountdown(pod: string, at: number): PendingAction {
     at,
     label: 'stopped',
     event: 'the deadline',
-    sentence: `Pod ${pod} reaches its activeDeadlineSeconds and is stopped`,
+    sentence: prose`Pod ${code(pod)} reaches its activeDeadlineSeconds and is stopped`,
     condition: 'unless it finishes first',
   }
 }
@@ -54,10 +55,10 @@ export function* shutdownCountdowns(pod: string, shutdown: PodShutdown, now: num
   const event = 'the end of the grace period'
   for (const { name, signal, exit, error } of containers) {
     if (exit || error) continue
-    const subject = `container ${name} of Pod ${pod}`
+    const subject = prose`container ${code(name)} of Pod ${code(pod)}`
     const condition = 'unless it exits first'
     yield signal
-      ? { at: signal.killAt, label: 'killed', event, sentence: `${subject} is killed`, condition }
-      : { at: grace.until, label: 'grace ends', event, sentence: `the grace period of ${subject} ends`, condition }
+      ? { at: signal.killAt, label: 'killed', event, sentence: prose`${subject} is killed`, condition }
+      : { at: grace.until, label: 'grace ends', event, sentence: prose`the grace period of ${subject} ends`, condition }
   }
 }
