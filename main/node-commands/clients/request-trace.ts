@@ -25,21 +25,25 @@ export interface LocalStep {
   readonly commandId: string | undefined
   /** Steps with the same title are merged. */
   readonly title: string
+  /** Marked text of a bounded length. */
   readonly sentence: string
   readonly failed?: boolean
+  /** What the whole command has achieved with this step, as marked text. */
+  readonly result?: string
 }
 
 /** Records a local step in the trace, for the command's story. */
 export function traceLocalStep({ trace }: Kernel, machine: string, step: LocalStep): void {
-  const { command, session, commandId, failed = false } = step
+  const { command, session, commandId, failed = false, result } = step
   const [client, title] = [command.split(' ')[0]!, shortText(step.title, 80)]
   const attributes = {
     user: true,
     command,
     session,
     step: title,
-    sentence: shortText(step.sentence, 500),
+    sentence: step.sentence,
     failed,
+    ...(result && { result }),
     ...(commandId && { commandId }),
   }
   trace.end(trace.start(`${client}@${machine}`, `${client}: ${title}`, attributes, 0))

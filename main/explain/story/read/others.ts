@@ -7,7 +7,6 @@ import type { Selection } from '../../observer/history/selection.ts'
 import { directPrefix } from '../../observer/recording/etcd-history.ts'
 import type { FaultTarget } from '../../observer/recording/machine-records.ts'
 import { observed, type Observation } from '../acts/event.ts'
-import { literal } from '../../../text/marked-text.ts'
 import { actorNamed } from './actors.ts'
 import { attribute } from './attribute.ts'
 
@@ -132,8 +131,7 @@ export function readSpans(records: readonly StoredRecord<'span'>[], selection: S
       act: {
         type: 'noted',
         title: attribute(span, 'step'),
-        // A tool's own step is plain text.
-        text: isMachine ? attribute(span, 'sentence') : literal(attribute(span, 'sentence')),
+        text: attribute(span, 'sentence'),
         result: attribute(span, 'result'),
         effect: attribute(span, 'effect'),
         target: attributes.target as FaultTarget | undefined,

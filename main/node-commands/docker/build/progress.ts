@@ -1,16 +1,33 @@
 import { commandOf } from '../../../node/runtime/processes/user-commands.ts'
-import { traceLocalStep } from '../../clients/request-trace.ts'
+import { code } from '../../../text/marked-text.ts'
+import { traceLocalStep, type LocalStep } from '../../clients/request-trace.ts'
 import type { Invocation } from '../engine/invocation.ts'
+import { errorIn, excerpt } from './step-error.ts'
 
 const outputLengthMax = 1024 ** 2
+const tailLength = 8_000
+const stepLengthMax = 80
+
+/** Where a build failed, and why. */
+export interface BuildFailure {
+  /** The first of its tags. */
+  readonly image: string | undefined
+  readonly file: string
+  readonly line: number
+  /** That line of the file. */
+  readonly text: string
+  readonly message: string
+}
 
 /** A build's output: BuildKit's plain progress for docker, and Buildah's for podman. */
 export class Progress {
   readonly #podman: boolean
   readonly #write: (text: string) => void
   readonly #now: () => number
-  readonly #explain: (sentence: string, failed?: boolean) => void
+  readonly #explain: (sentence: string, outcome?: Pick<LocalStep, 'failed' | 'result'>) => void
   #title = 'Read the Dockerfile'
+  /** The end of the running step's output. */
+  #tail = ''
   #number = 0
   #startedAt = 0
   #written = 0
@@ -23,8 +40,8 @@ export class Progress {
       session: `${name}/${context.pid}/${kernel.now()}`,
       commandId: commandOf(context),
     }
-    this.#explain = (sentence, failed) => {
-      if (context.actor === 'user') traceLocalStep(kernel, name, { ...run, title: this.#title, sentence, failed })
+    this.#explain = (sentence, outcome) => {
+      if (context.actor === 'user') traceLocalStep(kernel, name, { ...run, title: this.#title, sentence, ...outcome })
     }
     this.#podman = engine.name === 'podman'
     this.#write = (text) => void (flag('quiet') || context.write(this.#podman ? 1 : 2, text))
@@ -43,6 +60,7 @@ export class Progress {
   }
 
   output(text: string): void {
+    this.#tail = (this.#tail + text).slice(-tailLength)
     if (this.#written > outputLengthMax) return
     this.#written += text.length
     const shown = this.#written > outputLengthMax ? '\n[output clipped, log limit 1MiB reached]\n' : text
@@ -59,16 +77,27 @@ export class Progress {
     if (!this.#atLineStart) this.output('\n')
   }
 
-  failed(message: string): void {
+  failed({ image, file, line, text, message }: BuildFailure): void {
     this.endLine()
-    this.#explain(message, true)
+    this.#title = text.trim() || this.#title
+    const subject = image ? `Image ${code(image)}` : 'The image'
+    const step = text.trim() && `: ${code(excerpt(text.trim(), stepLengthMax))}`
+    const printed = errorIn(this.#tail)
+    const sentences = [
+      `${subject} was not built, because line ${line} of ${code(file)} failed${step}.`,
+      printed && `The step printed ${code(printed)}.`,
+      `The builder reported ${code(excerpt(message))}.`,
+    ]
+    this.#explain(sentences.filter(Boolean).join(' '), { failed: true })
   }
 
   done(key: string, cached: boolean): void {
+    const step = code(excerpt(this.#title, stepLengthMax))
     const fresh = this.#title.startsWith('FROM ')
-      ? 'The stage starts from this image.'
-      : 'The step ran, and its result was cached.'
-    this.#explain(cached ? 'Nothing changed up to this step, so the cache supplied its result.' : fresh)
+      ? `A stage starts with ${step}.`
+      : `The step ${step} ran, and its result was cached.`
+    this.#explain(cached ? `Nothing changed up to the step ${step}, so the cache supplied its result.` : fresh)
+    this.#tail = ''
     this.endLine()
     const seconds = ((this.#now() - this.#startedAt) / 1000).toFixed(1)
     if (this.#podman) this.#write(`--> ${cached ? 'Using cache ' : ''}${key.slice(7, 19)}\n`)
@@ -77,7 +106,8 @@ export class Progress {
 
   exported(id: string, names: readonly string[]): void {
     this.#title = 'Store the image'
-    this.#explain(`The image ${names[0] ?? id.slice(7, 19)} is stored on this node only.`)
+    const image = `Image ${code(names[0] ?? id.slice(7, 19))}`
+    this.#explain(`${image} is stored on this node only.`, { result: `${image} was built` })
     const lines = this.#podman
       ? ['COMMIT', ...names.map((name) => `Successfully tagged ${name}`), id.slice(7)]
       : ['exporting to image', `writing image ${id} done`, ...names.map((name) => `naming to ${name} done`)]

@@ -50,11 +50,12 @@ export const build: Command = {
       if (flag('quiet')) await print(`${image.id}\n`)
     } catch (error) {
       if (!(error instanceof DockerfileError)) throw error
-      progress.failed(error.message)
       if (error.note) context.notSimulated(error.note.feature, error.note.instead, error.note)
-      const place = `${path === '-' ? 'Dockerfile' : path.replace(/^\.\//, '')}:${error.line}`
-      const text = source.split(/\r\n?|\n/)[error.line - 1]?.slice(0, 200) ?? ''
-      throw new DockerError(`${place}\n>>> ${text}\nERROR: failed to build: ${error.message}`)
+      const { line, message } = error
+      const file = path === '-' ? 'Dockerfile' : path.replace(/^\.\//, '')
+      const text = source.split(/\r\n?|\n/)[line - 1]?.slice(0, 200) ?? ''
+      progress.failed({ image: values('tag')[0], file, line, text, message })
+      throw new DockerError(`${file}:${line}\n>>> ${text}\nERROR: failed to build: ${message}`)
     }
     if (flag('push')) for (const name of names) await pushImage(invocation, name, name)
   },

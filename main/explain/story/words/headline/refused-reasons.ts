@@ -37,7 +37,8 @@ function toolGaveUp({ failure, command, outcome }: Refusal): Reason[] | undefine
 }
 
 function failedEvent({ failure }: Refusal): Reason[] | undefined {
-  return failure && eventReasons(failure).slice(0, 1)
+  // A tool's own step goes on with the error that it got.
+  return failure && eventReasons(failure).slice(0, failure.act.type === 'noted' ? 2 : 1)
 }
 
 function errorOutput({ command: { error } }: Refusal): Reason[] | undefined {
