@@ -67,6 +67,8 @@ export class CallTrace implements FlowObserver {
   route: NamedRoute | undefined
   /** The server's decisions and own calls, in order. */
   readonly served: (ServerHop | CallTrace)[] = []
+  /** The names of the commands with which it changed a database, such as `INSERT`. It has none of their operands. */
+  writes: readonly string[] | undefined
   end: CallEnd | undefined
   /** The body is still arriving, so `end` may yet become `cut`. */
   isReceiving = false
@@ -133,6 +135,11 @@ export class CallTrace implements FlowObserver {
     if (this.end) return
     this.#append(hop)
     this.watch?.(this, hop)
+  }
+
+  /** A pool's connection outlives the request that opened it, whose call does not get the later writes. */
+  wrote(command: string): void {
+    if (!this.parent?.end && !this.writes?.includes(command)) this.writes = [...(this.writes ?? []), command]
   }
 
   /** With `hasMore`, it is only the head, and `received` must follow. */

@@ -162,6 +162,11 @@ export class ByteStream {
     this.#stack.network.watcher?.loggedIn(this.#stack, this.#connection, outcome, name)
   }
 
+  /** For a database: tells the call's story that a command has changed data. `command` is one of a fixed set of names. */
+  reportWrite(command: string): void {
+    this.#call?.wrote(command)
+  }
+
   #send(body: unknown, bytes: number): void {
     this.#connection.send({ kind: 'traffic', label: '', bytes, body })
   }

@@ -58,6 +58,10 @@ const checks: Record<string, (suggestion: (typeof suggestions)[number]) => Promi
       .flatMap(({ about }) => about)
       .join()
     for (const party of ['storefront', 'orders', 'catalogue', 'cache', 'database']) expect(answers).toContain(party)
+    const { parties, rows } = storyOf(shop.stored.lab, lastCommand(shop.stored.lab)).call!.picture!
+    const database = parties.findIndex(({ object }) => object?.name === 'database-0')
+    const boxes = rows.flatMap((row) => (row.type === 'box' && row.party === database ? row.lines : []))
+    expect(boxes.join()).toContain('LPUSH')
     expect(await ok('kubectl -n shop exec database-0 -- valkey-cli LRANGE orders 0 5')).toContain(placed)
   },
   async rush(suggestion) {

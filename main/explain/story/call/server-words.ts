@@ -1,5 +1,6 @@
 /** The words for what a server did with a connection that it accepted. */
 import { capitalized } from '../../../../preload/contract/letter-case.ts'
+import { proseList } from '../../../api/machinery/prose-list.ts'
 import { statusLine } from '../../../kernel/http1.ts'
 import type { CallTrace } from '../../../kernel/network/call-trace.ts'
 import { endOf, type LoginOutcome, type ProxyDecision } from '../../../kernel/network/hop.ts'
@@ -149,6 +150,9 @@ const logins: Readonly<Record<LoginOutcome, (name: string) => Prose>> = {
   'not-http': () => 'is a web server, so it could not understand what the client sent',
 }
 
+const loginTitle = (outcome: LoginOutcome): string =>
+  outcome === 'accepted' ? 'Login accepted' : capitalized(outcome.replace('-', ' ').replace('http', 'HTTP'))
+
 /** Describes what the application itself did with the call. */
 export function answerWords(call: CallTrace): HopWords {
   const { request, end, hops, isReused, protocol } = call
@@ -165,14 +169,17 @@ export function answerWords(call: CallTrace): HopWords {
     sentence: prose`${markedParty(call.server!)} ${does}.`,
   })
   const [status, login] = [statusOf(call), call.decision('login')]
+  const listens = `Listens on ${destination.port}`
   if (status === undefined) {
-    if (login)
-      return wordsFor(
-        login.outcome === 'accepted'
-          ? 'Login accepted'
-          : capitalized(login.outcome.replace('-', ' ').replace('http', 'HTTP')),
-        logins[login.outcome](login.name ?? ''),
+    if (call.writes && !call.hasFailed) {
+      const accepted = login ? logins.accepted(login.name ?? '') : 'accepted the connection'
+      const words = wordsFor(
+        'Writes data',
+        prose`${accepted}, and changed its data with ${proseList(call.writes.map(code))}`,
       )
+      return { ...words, detail: call.writes.join(', '), comparisonKey: login ? loginTitle(login.outcome) : listens }
+    }
+    if (login) return wordsFor(loginTitle(login.outcome), logins[login.outcome](login.name ?? ''))
     if (end?.type === 'cut')
       return wordsFor('Incomplete response', `answered with ${end.status}, but the client did not get the whole body`)
     if (end?.type === 'lost')
@@ -183,7 +190,7 @@ export function answerWords(call: CallTrace): HopWords {
         `accepted the connection, but ${end ? 'did not answer in time' : 'has not answered yet'}`,
       )
     return wordsFor(
-      `Listens on ${destination.port}`,
+      listens,
       prose`${placeholder ? 'is a placeholder, and ' : ''}accepted the connection on port ${destination.port} from ${code(source)}`,
     )
   }

@@ -290,7 +290,11 @@ class MongoServer {
             }
             client.user = `${login!.database}.${login!.exchange.user}`
             answer = { conversationId: 1, done: true, payload: new Binary(new TextEncoder().encode(last)), ok: 1 }
-          } else answer = await this.#run(message, client)
+          } else {
+            answer = await this.#run(message, client)
+            const [command = ''] = Object.keys(document)
+            if (['insert', 'update', 'delete'].includes(command) && Number(answer.n) > 0) stream.reportWrite(command)
+          }
         } catch (error) {
           if (!(error instanceof MongoError)) throw error
           const errmsg = error instanceof MissingFeature ? missingCommand(this.#context, error.feature) : error.message

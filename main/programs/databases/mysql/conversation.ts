@@ -88,6 +88,12 @@ export async function serveConnection(stream: ByteStream, server: Server, id: nu
         endPacket(status(more), outcome.warnings),
       )
   }
+  const run: typeof session.run = async (statement, ...values) => {
+    const outcome = await session.run(statement, ...values)
+    const verb = /^\s*(INSERT|UPDATE|DELETE|REPLACE)\b/i.exec(statement)?.[1]
+    if (verb && outcome.affected > 0) stream.reportWrite(verb.toUpperCase())
+    return outcome
+  }
   try {
     for (;;) {
       packets.begin()
@@ -104,7 +110,7 @@ export async function serveConnection(stream: ByteStream, server: Server, id: nu
             if (all.length === 0) throw new MysqlError(1065, '42000', 'Query was empty')
             for (const [at, statement] of all.entries()) {
               if (at > 0) await server.work()
-              answer(await session.run(statement), false, at < all.length - 1)
+              answer(await run(statement), false, at < all.length - 1)
             }
             break
           }
@@ -176,7 +182,7 @@ export async function serveConnection(stream: ByteStream, server: Server, id: nu
             if (!statement)
               throw new MysqlError(1243, 'HY000', 'Unknown prepared statement handler (?) given to mysqld_stmt_execute')
             fields.take(5)
-            answer(await session.run(statement.source, valuesOf(fields, statement)), true)
+            answer(await run(statement.source, valuesOf(fields, statement)), true)
             break
           }
           case commands.longData: {

@@ -5,7 +5,17 @@ import { isLenient } from '../../lib/lenient-flags.ts'
 import { secretOf } from '../secret-variable.ts'
 import { Engine, InvalidParameter } from './engine.ts'
 import { Accounts, logIn, type LoginContext } from './login.ts'
-import { identifier, literal, message, MessageReader, ProtocolError, report, text, textsOf } from './messages.ts'
+import {
+  identifier,
+  literal,
+  message,
+  MessageReader,
+  messagesIn,
+  ProtocolError,
+  report,
+  text,
+  textsOf,
+} from './messages.ts'
 import { Cancelled, Turns } from './session.ts'
 import { bindAll, isWildcard, portNumber } from '../../network/bind.ts'
 import { prepareDataDirectory } from '../data-directory.ts'
@@ -342,6 +352,7 @@ class PostgresServer {
       try {
         const answer = await session.run(batch, type !== 'H')
         if (answer.state !== '') state = answer.state
+        for (const command of writesIn(answer.bytes)) stream.reportWrite(command)
         stream.write(answer.bytes)
       } catch (error) {
         if (!(error instanceof Cancelled)) throw error
@@ -353,6 +364,12 @@ class PostgresServer {
     }
   }
 }
+
+/** Finds the commands that changed rows, from their CommandComplete tags, such as `INSERT 0 1`. */
+const writesIn = (answer: Uint8Array): string[] =>
+  [...messagesIn(answer)].flatMap(({ type, body }) =>
+    type === 'C' ? (/^(?:INSERT|UPDATE|DELETE|MERGE)(?=.* [1-9]\d*$)/.exec(textsOf(body)[0]!) ?? []) : [],
+  )
 
 const notice = (words: string): Uint8Array =>
   message('N', ...['SNOTICE', 'VNOTICE', 'C00000', `M${words}`, ''].map((field) => text(field)))

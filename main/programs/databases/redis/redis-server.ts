@@ -476,7 +476,10 @@ class RedisServer {
     const reply = this.#data.run(client, words, this.#context.clock.now())
     if (reply === undefined)
       return isListed(redisCommands, name) || moduleCommand.test(name) ? this.#missing(name) : unknownCommand(words)
-    if (writingCommands.has(name) && !isError(reply)) this.#changed(words, client.database)
+    if (writingCommands.has(name) && !isError(reply)) {
+      this.#changed(words, client.database)
+      client.stream.reportWrite(name)
+    }
     return reply
   }
 
