@@ -11,7 +11,7 @@ import LanePicture from '../picture/LanePicture.vue'
 import PodChip from '../picture/PodChip.vue'
 import ShortName from '../picture/ShortName.vue'
 import type { Wire } from '../picture/wire.ts'
-import { volumeLocation, type ClaimRow, type ClaimUser } from './claims.ts'
+import { phaseOf, volumeLocation, type ClaimRow, type ClaimUser } from './claims.ts'
 import { vDraws } from '../../shared/design/v-draws.ts'
 
 /** Each claim, between the pods that mount it and the volume that holds its data. */
@@ -105,6 +105,20 @@ function wiresOf(row: ClaimRow): Wire[] {
             >{{ attached ? 'Attached to' : 'Attaching to' }} {{ node }}{{ error && `: ${error}` }}</span
           >
         </span>
+      </button>
+      <button
+        v-else-if="lane.reservedVolume"
+        v-draws="lane.reservedVolume"
+        class="tile"
+        :data-anchor="`volume ${keyOf(lane)}`"
+        @click="navigation.selectObject(referenceTo(lane.reservedVolume))"
+      >
+        <span class="line"
+          ><Database :size="16" aria-hidden="true" /><b class="fact clip">{{
+            lane.reservedVolume.metadata.name
+          }}</b></span
+        >
+        <span class="second">{{ phaseOf(lane.reservedVolume) }}, and not bound to this claim</span>
       </button>
       <div v-else class="tile missing" :data-anchor="`volume ${keyOf(lane)}`">
         {{ lane.problem || 'Bound to a volume that cannot be read.' }}

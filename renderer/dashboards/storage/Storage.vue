@@ -16,7 +16,7 @@ import type { Chart } from '../charts/series.ts'
 import { useLocalSamples } from '../charts/use-samples.ts'
 import PictureView from '../frame/PictureView.vue'
 import ClaimLanes from './ClaimLanes.vue'
-import { claimRows, volumeLocation } from './claims.ts'
+import { claimOf, claimRows, phaseOf, volumeLocation } from './claims.ts'
 
 const navigation = useNavigation()
 const claims = useCore('persistentVolumeClaims')
@@ -63,14 +63,8 @@ interface VolumeSpec {
   readonly capacity?: { readonly storage?: string }
   readonly storageClassName?: string
   readonly persistentVolumeReclaimPolicy?: string
-  readonly claimRef?: { readonly namespace?: string; readonly name?: string }
 }
 const specOf = (volume: ApiObject): VolumeSpec => (volume.spec ?? {}) as VolumeSpec
-const phaseOf = (volume: ApiObject): string => (volume.status as { phase?: string } | undefined)?.phase ?? 'Pending'
-function claimOf(volume: ApiObject): string {
-  const { claimRef } = specOf(volume)
-  return claimRef ? `${claimRef.namespace}/${claimRef.name}` : ''
-}
 const volumeColumns: readonly DataColumn<ApiObject>[] = [
   {
     title: 'Volume',

@@ -12,6 +12,8 @@ export interface ClaimRow {
   /** The provisioner of its StorageClass; '' if there is none. */
   readonly provisioner: string
   readonly volume: ApiObject | undefined
+  /** For a claim without a volume: one whose `claimRef` has the claim's name, such as that of a deleted namesake. */
+  readonly reservedVolume: ApiObject | undefined
   /** Why the claim is pending or lost; '' if it is healthy. */
   readonly problem: string
   /** Nodes that a driver attaches the volume to. Volumes that need no attaching have none. */
@@ -81,6 +83,7 @@ const shortModes: Readonly<Record<string, string>> = {
 /** Joins each claim with its class, volume, attachments and pods, in input order. */
 export function claimRows({ claims, volumes, classes, classesUnknown, attachments, pods }: StorageObjects): ClaimRow[] {
   const volumeByName = new Map(volumes.map((volume) => [volume.metadata.name, volume]))
+  const volumeByClaim = new Map(volumes.map((volume) => [claimOf(volume), volume]))
   const classByName = new Map(classes.map((each) => [each.metadata.name, each as StorageClass]))
   const usersByClaim = claimUsers(pods)
   const attachmentsByVolume = new Map<string, Attachment[]>()
@@ -104,7 +107,8 @@ export function claimRows({ claims, volumes, classes, classesUnknown, attachment
     const { phase = 'Pending', capacity } = (claim.status ?? {}) as { phase?: string; capacity?: { storage?: string } }
     const className = spec.storageClassName ?? ''
     const storageClass = classByName.get(className)
-    const users = usersByClaim.get(`${claim.metadata.namespace ?? ''}/${claim.metadata.name}`) ?? []
+    const key = `${claim.metadata.namespace ?? ''}/${claim.metadata.name}`
+    const users = usersByClaim.get(key) ?? []
     return {
       claim,
       mark: claim.metadata.deletionTimestamp
@@ -120,6 +124,7 @@ export function claimRows({ claims, volumes, classes, classesUnknown, attachment
       provisioner:
         storageClass?.provisioner === 'kubernetes.io/no-provisioner' ? '' : (storageClass?.provisioner ?? ''),
       volume: volumeByName.get(spec.volumeName ?? ''),
+      reservedVolume: spec.volumeName ? undefined : volumeByClaim.get(key),
       problem:
         phase === 'Bound'
           ? ''
@@ -168,6 +173,15 @@ function claimUsers(pods: readonly ApiObject[]): Map<string, ClaimUser[]> {
     }
   }
   return found
+}
+
+/** The phase of a claim or a volume. */
+export const phaseOf = ({ status }: ApiObject): string => (status as { phase?: string } | undefined)?.phase ?? 'Pending'
+
+/** The claim that a PersistentVolume is bound to or reserved for, as `namespace/name`. '' if there is none. */
+export function claimOf({ spec = {} }: ApiObject): string {
+  const { claimRef } = spec as { claimRef?: { namespace?: string; name?: string } }
+  return claimRef ? `${claimRef.namespace}/${claimRef.name}` : ''
 }
 
 /** A PersistentVolume's location, from its CSI, local or hostPath source. */

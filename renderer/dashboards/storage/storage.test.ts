@@ -116,3 +116,20 @@ it('counts a pod that lists a claim without mounting it', () => {
   })
   expect(row!.users).toMatchObject([{ pod: 'default/p', container: '', path: '' }])
 })
+
+it('gives a pending claim the volume that is reserved for its name, and no other', () => {
+  const released = (name: string, claim: string): ApiObject =>
+    object('PersistentVolume', name, {
+      spec: { claimRef: { namespace: 'default', name: claim, uid: 'earlier' } },
+      status: { phase: 'Released' },
+    })
+  const rows = claimRows({
+    ...nothing,
+    claims: ['data', 'logs'].map((name) => object('PersistentVolumeClaim', name, { spec: {} })),
+    volumes: [released('old-data', 'data'), released('old-cache', 'cache')],
+  })
+  expect(rows.map(({ volume, reservedVolume }) => [volume, reservedVolume?.metadata.name])).toEqual([
+    [undefined, 'old-data'],
+    [undefined, undefined],
+  ])
+})
