@@ -1,4 +1,5 @@
 /** `@show`: what main/ words for the window's views, as text. */
+import { storySnapshots } from '../../../main/cluster/lab-snapshot.ts'
 import { anatomyOf } from '../../../main/explain/story/anatomy/anatomy.ts'
 import { kindFor } from '../../../main/api/kinds/registry.ts'
 import { apiVersionOf } from '../../../main/api/kinds/kind.ts'
@@ -17,11 +18,12 @@ import { previewWarnings } from '../../../main/explain/diagnosis/preview.ts'
 import { problemsText } from '../../../main/lab/problems/text.ts'
 import { healthOf } from '../../../main/explain/objects/kinds.ts'
 import { groupOf, type ApiObject } from '../../../main/explain/objects/object.ts'
-import { maskFor, shownCommands } from '../../../main/explain/story/history-feed.ts'
+import { maskFor, shownCommands, shownStory } from '../../../main/explain/story/history-feed.ts'
 import { setupOf } from '../../../main/explain/observer/health/setup.ts'
 import { Survey } from '../../../main/explain/observer/health/survey.ts'
 import { pastLife } from '../../../main/explain/story/past-life.ts'
 import type { ComponentName } from '../../../preload/contract/components.ts'
+import type { ObjectKey } from '../../../preload/contract/topics/records.ts'
 import type { TrafficCounts } from '../../../preload/contract/traffic.ts'
 import { durationMs } from './transcript-file.ts'
 import { trafficResults } from '../../../main/cluster/traffic-results.ts'
@@ -58,6 +60,23 @@ function steps(cluster: Cluster): Line[] {
       joined([`(${index + 1}${failed ? '!' : ''}) [${title}]`, sentence, nearestRule], ' '),
     ),
   )
+}
+
+/** The user's last story, as the guide tells it. */
+function everyStep(cluster: Cluster): Line[] {
+  const { id } = storyCommands(cluster).find(({ origin }) => origin !== 'cluster')!
+  const query = { subject: { type: 'command', id }, deltas: false, everyStep: true } as const
+  const { chapters } = shownStory(cluster.observer, query, storySnapshots(cluster))
+  return chapters.map(({ sentence }, index) => `${index + 1}. ${sentence}`)
+}
+
+/** The line under the map while an object is selected. */
+function caption(cluster: Cluster, ...objects: string[]): Line[] {
+  return objects.map((key) => {
+    const query = { subject: { type: 'object', key: key as ObjectKey }, deltas: false } as const
+    const { outcome } = shownStory(cluster.observer, query, storySnapshots(cluster))
+    return `${key} (${outcome.state}): ${outcome.title}. ${outcome.sentence}`.trim()
+  })
 }
 
 /** Exact counts depend on timing. */
@@ -229,6 +248,8 @@ const brief: View = (cluster) => [problemsText(listProblems(cluster, { expectedD
 const views: Readonly<Record<string, View>> = {
   anatomy,
   steps,
+  'every-step': everyStep,
+  caption,
   traffic,
   route,
   application,

@@ -127,16 +127,17 @@ export class Causes {
     return story
   }
 
-  /** Gives a write its standing, and keeps its object in the story until it settles. */
-  wrote(write: WriteFacts, command: Command, isUsers: boolean): void {
+  /** Gives a write its standing, and keeps its object in the story, if it has one, until it settles. */
+  wrote(write: WriteFacts, command: Command | undefined, isUsers: boolean): void {
     const { object, kind, effect, change, isTrigger } = write
     // A pod whose probe keeps failing has not come to rest, although its status says nothing.
-    const warned = effect.type === 'warning' && kind === 'Event' ? this.#openOf(object) : undefined
+    const warned = command && effect.type === 'warning' && kind === 'Event' ? this.#openOf(object) : undefined
     if (warned && warned.until !== Infinity)
       this.expect(object, warned.command, { isSettled: true }, warned.reachesPods)
     // A new label does not make an object's old failure the story's own, and a heartbeat says nothing of a node.
     if (effect.type === 'warning' || (!isTrigger && (isUsers || kind === 'Node'))) return
     const standing = (write.standing = change?.after ? standingOf(change.after, this.#now()) : gone)
+    if (!command) return
     const known = this.#openOf(object)
     if (
       effect.type === 'bound' &&

@@ -130,7 +130,7 @@ export class RequestHistory {
     const command = userRoot
       ? commands.ofRoot(userRoot)
       : causes.ofWrite(span.id, programOf(record), request.reconcile, writes.at(-1)!)
-    if (command) for (const write of writes) causes.wrote(write, command, userRoot !== undefined)
+    for (const write of writes) causes.wrote(write, command, userRoot !== undefined)
     const origin = userRoot ? undefined : this.#origin(request)
     const kept = new KeptRequest(request, writes)
     const facts: RequestFacts = {

@@ -187,7 +187,7 @@ export function callWords(group: Group<ActOf<'called'>>): Words {
         title: isRestart ? 'restarted' : 'started',
         isHeading: !isRestart,
         sentence: prose`The runtime creates and starts ${which}${again}, as the kubelet asked.`,
-        forms: [isRestart ? prose`The kubelet restarts ${which}.` : prose`The runtime starts ${which}.`],
+        forms: [prose`The runtime starts ${which}${again}.`],
         clause: isRestart
           ? undefined
           : { does: (pod) => prose`the runtime starts ${isPart ? containerIn(pod, call) : pod}` },

@@ -28,7 +28,7 @@ export interface Entry {
   readonly standing: Standing
   readonly record: StoredRecord
   readonly isOwned: boolean
-  /** The user wrote it, a fault struck it, or it waited for what the story supplied. */
+  /** The user wrote it, a fault struck it, it waited for what the story supplied, or it is the story's subject. */
   readonly isTarget: boolean
 }
 

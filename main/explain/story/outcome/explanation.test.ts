@@ -16,7 +16,10 @@ import {
 const input = (events, fields = {}) => ({ events, outcome: outcome(fields) })
 
 testRules(decidingEventRules, {
-  failedConnection: input([decision('reuses', web), event({ type: 'blocked' }, barePod, { failed: true })]),
+  failedConnection: input([
+    decision('reuses', web),
+    event({ type: 'blocked', connection: {} }, barePod, { failed: true }),
+  ]),
   componentsDecision: input([decision('reuses', web)]),
   effectOfPodDeletion: input([
     written(webPod, { type: 'terminating' }, byUser),

@@ -31,7 +31,10 @@ interface Candidates {
 
 function failedConnection({ events }: Candidates): StoryEvent | undefined {
   const last = events.findLast(({ act }) => isOneOf(act.type, 'blocked', 'arrived'))
-  return last?.failed ? last : undefined
+  if (last?.act.type !== 'blocked') return undefined
+  const { dialed } = last.act.connection
+  const later = events.slice(events.indexOf(last)).filter(isOf('connected'))
+  return later.some(({ act }) => act.connection.dialed === dialed) ? undefined : last
 }
 
 function componentsDecision({ events, outcome: { edits, familyOf } }: Candidates): StoryEvent | undefined {

@@ -121,7 +121,9 @@ function familyLookup(store: RecordStore): (object: ObjectKey) => ObjectKey {
 function objectStates({ history, selection, command, at }: OutcomeInput, outage: Outage): ObjectStates {
   // The user's own objects come before those of other namespaces.
   const isUsersOwn = ({ object, isTarget }: Entry): boolean => isTarget || isInLeadsNamespace(object, selection)
+  const { subject } = selection
   const inStory = lastEntries(selection.records)
+    .map((entry) => (subject.type === 'object' && entry.object === subject.key ? { ...entry, isTarget: true } : entry))
     .filter(({ object }) => !isBystander(object, outage))
     .toSorted((a, b) => Number(isUsersOwn(b)) - Number(isUsersOwn(a)))
   const entries = inStory.map((entry) => followed(entry, history.store, at))

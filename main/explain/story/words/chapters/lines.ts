@@ -46,7 +46,8 @@ function needsReason({ group: { shown } }: WordedStep, rank: Rank): boolean {
 
 function formsOf(step: WordedStep, rank: Rank, { everyStep, cited }: LineOptions): readonly Prose[] {
   const forms = allForms(step, everyStep)
-  if (isCited(step, cited)) return citedForms(step, forms)
+  // A reader of every step may see one chapter at a time, without the heading.
+  if (isCited(step, cited) && !everyStep) return citedForms(step, forms)
   if (forms.length <= 1) return forms
   // The shortest of several forms leaves out the reason.
   const reasoned = forms.slice(0, -1)

@@ -23,14 +23,15 @@ function firstOfEachKind(steps: readonly WordedStep[]): Set<WordedStep> {
 }
 
 /** Finds the restarts that directly follow the decision to restart. With both in the text, one restart would read as two. */
-function announcedRestarts(steps: readonly WordedStep[]): Set<WordedStep> {
+function announcedRestarts(steps: readonly WordedStep[], isTold: (step: WordedStep) => boolean): Set<WordedStep> {
   const announced = new Set<string>()
   const restarts = new Set<WordedStep>()
   for (const step of steps) {
     const { act, record, about } = step.group.shown
     const pod = `${record.command?.id} ${about[0]}`
     if (act.type === 'decided' && act.decision.type === 'acts') announced.add(pod)
-    if (act.type === 'shut down') announced.delete(pod)
+    const isPull = act.type === 'called' && act.call.method === 'PullImage'
+    if (act.type === 'shut down' || (isPull && isTold(step))) announced.delete(pod)
     if (act.type === 'called' && act.isRestart && announced.has(pod)) {
       announced.delete(pod)
       restarts.add(step)
@@ -65,11 +66,12 @@ export function mentionedSteps(
   { everyStep, cited }: MentionOptions,
 ): WordedStep[][] {
   const firsts = firstOfEachKind(chapters.flat())
-  const restarts = announcedRestarts(chapters.flat())
   function isMentioned(step: WordedStep): boolean {
-    if (restarts.has(step)) return false
     if (isMain(step) || isCited(step, cited)) return true
     return firsts.has(step) && isNotableConsequence(step, everyStep)
   }
-  return chapters.map((steps) => withoutFailureReports(steps.filter(isMentioned)))
+  const restarts = announcedRestarts(chapters.flat(), isMentioned)
+  return chapters.map((steps) =>
+    withoutFailureReports(steps.filter((step) => isMentioned(step) && !restarts.has(step))),
+  )
 }

@@ -1,5 +1,6 @@
 /** The parts that headings share, and the headings about releases, nodes and static pods. */
 import { capitalized } from '../../../../../preload/contract/letter-case.ts'
+import { dialedName } from '../../../../../preload/contract/network-wording.ts'
 import type { ObjectKey } from '../../../../../preload/contract/topics/records.ts'
 import type { Pod } from '../../../../api/generated/types.ts'
 import { code, prose, unmarked, type Prose } from '../../../../text/marked-text.ts'
@@ -79,6 +80,7 @@ export function fallbackHeading({ events, command }: StoryOutcome): string {
   if (exec) return `The command ran in ${objectsText(exec.about)}`
   const work = events.filter((event) => event.weight === 'main' && !isUsers(event))
   const last = work.findLast(({ actor }) => actor === command?.start?.argv[0]) ?? work.at(-1)
+  if (last?.act.type === 'connected') return prose`A connection reached ${dialedName(last.act.connection)}`
   if (last) return events.findLast(isOf('noted'))?.act.result || titleOf(wordsOfOne(last))
   if (command?.origin !== 'command' || command.changed) return 'Done'
   // Nobody expects a read to change anything.
