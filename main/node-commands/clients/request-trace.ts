@@ -1,6 +1,7 @@
 import type { HttpRequest } from '../../kernel/http.ts'
 import type { Kernel } from '../../kernel/kernel.ts'
 import { shortText } from '../../kernel/short-text.ts'
+import { withMarks, type Prose } from '../../text/marked-text.ts'
 
 export const shownPathMax = 500
 
@@ -25,11 +26,11 @@ export interface LocalStep {
   readonly commandId: string | undefined
   /** Steps with the same title are merged. */
   readonly title: string
-  /** Marked text of a bounded length. */
-  readonly sentence: string
+  /** The trace keeps it, so it must be short. */
+  readonly sentence: Prose
   readonly failed?: boolean
-  /** What the whole command has achieved with this step, as marked text. */
-  readonly result?: string
+  /** What the whole command has achieved with this step. */
+  readonly result?: Prose
 }
 
 /** Records a local step in the trace, for the command's story. */
@@ -41,9 +42,9 @@ export function traceLocalStep({ trace }: Kernel, machine: string, step: LocalSt
     command,
     session,
     step: title,
-    sentence: step.sentence,
+    sentence: withMarks(step.sentence),
     failed,
-    ...(result && { result }),
+    ...(result && { result: withMarks(result) }),
     ...(commandId && { commandId }),
   }
   trace.end(trace.start(`${client}@${machine}`, `${client}: ${title}`, attributes, 0))

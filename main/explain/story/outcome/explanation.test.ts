@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { decidingEventRules, longestWait, longWaits } from './explanation.ts'
+import { decidingEvent, decidingEventRules, longestWait, longWaits } from './explanation.ts'
 import {
   barePod,
   byUser,
@@ -48,4 +48,13 @@ describe('a wait', () => {
     expect(longestWait(endingAt(3_000))).toBeUndefined()
     expect(longWaits(endingAt(3_000)).size).toBe(0)
   })
+})
+
+test.each([
+  ['the same address', '10.96.0.7:80', false],
+  ['another address', '10.96.0.8:80', true],
+])('a failed connection decides unless a later one reached it: %s', (_, dialed, decides) => {
+  const failure = event({ type: 'blocked', connection: { dialed: '10.96.0.7:80' } }, barePod, { failed: true })
+  const later = event({ type: 'connected', connection: { dialed } }, barePod)
+  expect(decidingEvent([failure, later], outcome({})) === failure).toBe(decides)
 })

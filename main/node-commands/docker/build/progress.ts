@@ -1,5 +1,5 @@
 import { commandOf } from '../../../node/runtime/processes/user-commands.ts'
-import { code } from '../../../text/marked-text.ts'
+import { code, joined, prose, type Prose } from '../../../text/marked-text.ts'
 import { traceLocalStep, type LocalStep } from '../../clients/request-trace.ts'
 import type { Invocation } from '../engine/invocation.ts'
 import { errorIn, excerpt } from './step-error.ts'
@@ -24,7 +24,7 @@ export class Progress {
   readonly #podman: boolean
   readonly #write: (text: string) => void
   readonly #now: () => number
-  readonly #explain: (sentence: string, outcome?: Pick<LocalStep, 'failed' | 'result'>) => void
+  readonly #explain: (sentence: Prose, outcome?: Pick<LocalStep, 'failed' | 'result'>) => void
   #title = 'Read the Dockerfile'
   /** The end of the running step's output. */
   #tail = ''
@@ -80,23 +80,23 @@ export class Progress {
   failed({ image, file, line, text, message }: BuildFailure): void {
     this.endLine()
     this.#title = text.trim() || this.#title
-    const subject = image ? `Image ${code(image)}` : 'The image'
-    const step = text.trim() && `: ${code(excerpt(text.trim(), stepLengthMax))}`
+    const subject = image ? prose`Image ${code(image)}` : 'The image'
+    const step = text.trim() && prose`: ${code(excerpt(text.trim(), stepLengthMax))}`
     const printed = errorIn(this.#tail)
     const sentences = [
-      `${subject} was not built, because line ${line} of ${code(file)} failed${step}.`,
-      printed && `The step printed ${code(printed)}.`,
-      `The builder reported ${code(excerpt(message))}.`,
+      prose`${subject} was not built, because line ${line} of ${code(file)} failed${step}.`,
+      printed && prose`The step printed ${code(printed)}.`,
+      prose`The builder reported ${code(excerpt(message))}.`,
     ]
-    this.#explain(sentences.filter(Boolean).join(' '), { failed: true })
+    this.#explain(joined(sentences.filter(Boolean), ' '), { failed: true })
   }
 
   done(key: string, cached: boolean): void {
     const step = code(excerpt(this.#title, stepLengthMax))
     const fresh = this.#title.startsWith('FROM ')
-      ? `A stage starts with ${step}.`
-      : `The step ${step} ran, and its result was cached.`
-    this.#explain(cached ? `Nothing changed up to the step ${step}, so the cache supplied its result.` : fresh)
+      ? prose`A stage starts with ${step}.`
+      : prose`The step ${step} ran, and its result was cached.`
+    this.#explain(cached ? prose`Nothing changed up to the step ${step}, so the cache supplied its result.` : fresh)
     this.#tail = ''
     this.endLine()
     const seconds = ((this.#now() - this.#startedAt) / 1000).toFixed(1)
@@ -106,8 +106,8 @@ export class Progress {
 
   exported(id: string, names: readonly string[]): void {
     this.#title = 'Store the image'
-    const image = `Image ${code(names[0] ?? id.slice(7, 19))}`
-    this.#explain(`${image} is stored on this node only.`, { result: `${image} was built` })
+    const image = prose`Image ${code(names[0] ?? id.slice(7, 19))}`
+    this.#explain(prose`${image} is stored on this node only.`, { result: prose`${image} was built` })
     const lines = this.#podman
       ? ['COMMIT', ...names.map((name) => `Successfully tagged ${name}`), id.slice(7)]
       : ['exporting to image', `writing image ${id} done`, ...names.map((name) => `naming to ${name} done`)]
