@@ -8,7 +8,14 @@ import { Lab } from './lifecycle/lab.ts'
 import { testAddons } from './library-addons.ts'
 import { testDebugger } from './library-debugger.ts'
 import { testFaults } from './library-faults.ts'
-import type { RehearseOptions, RehearseReport, StartLabOptions, TestLab, TestTraffic } from './library-types.d.ts'
+import type {
+  Problem,
+  RehearseOptions,
+  RehearseReport,
+  StartLabOptions,
+  TestLab,
+  TestTraffic,
+} from './library-types.d.ts'
 import { labProblems } from './problems/lab-problems.ts'
 
 const optionNames = [
@@ -109,7 +116,7 @@ function testLab(lab: Lab): TestLab {
           : list
       if (incomplete && errors === 0) throw new Error(`the objects cannot be checked: ${unchecked[0]?.message}`)
       // Drops the keys without a value, as `--json` does.
-      return JSON.parse(JSON.stringify(problems)) as typeof problems
+      return JSON.parse(JSON.stringify(problems)) as Problem[]
     },
     async assumed() {
       bridge()

@@ -19,11 +19,19 @@ export type SameText<T extends Prose> = [T] extends [string] ? string : Prose
 export const withMarks = (sentence: Prose): string => sentence as string
 
 /** Writes a sentence or a part of one: prose`Pod ${code(name)} is not Ready.` */
-export const prose = (words: TemplateStringsArray, ...values: readonly (Prose | number | undefined)[]): Prose =>
-  words.reduce((text, next, index) => `${text}${values[index - 1] as string}${next}`)
+export const prose = (
+  words: TemplateStringsArray,
+  ...values: readonly (Prose | number | bigint | undefined)[]
+): Prose => words.reduce((text, next, index) => `${text}${values[index - 1] as string}${next}`)
 
 export const joined = <T extends Prose>(parts: readonly T[], separator: string): SameText<T> =>
   parts.map(withMarks).join(separator)
+
+/** The room that a sentence takes, with its marks. */
+export const lengthOf = (sentence: Prose): number => withMarks(sentence).length
+
+/** Ends a clause. A question, and a sentence that has ended, stay as they are. */
+export const withFullStop = <T extends Prose>(words: T): SameText<T> => withMarks(words).replace(/[^.?]$/, '$&.')
 
 /** Two backticks are an empty value. */
 const fenceMin = 3
@@ -74,7 +82,7 @@ export const proseOf = (text: string): string =>
     .join('')
 
 /** A full stop inside a marked name ends no sentence. */
-export function firstSentence(sentences: Prose): Prose {
+export function firstSentence<T extends Prose>(sentences: T): SameText<T> {
   const text = withMarks(sentences)
   const end = proseOf(text).search(/\.(?= |$)/)
   return end < 0 ? text : text.slice(0, end + 1)

@@ -19,9 +19,16 @@ export interface ReconcileRecord {
 }
 
 /** Why a controller writes: a marked clause, with its values if stories have a whole sentence for them. */
-export type Reason = string | { readonly clause: Prose; readonly values: WriteValues }
+export type Reason = Prose | ValuedReason
 
-export const clauseOf = (reason: Reason): Prose => (typeof reason === 'string' ? reason : reason.clause)
+interface ValuedReason {
+  readonly clause: Prose
+  readonly values: WriteValues
+}
+
+export const hasValues = (reason: Reason | undefined): reason is ValuedReason => typeof reason === 'object'
+
+export const clauseOf = (reason: Reason): Prose => (hasValues(reason) ? reason.clause : reason)
 
 export interface WriteReason {
   /** The writes that it explains: `Pod`, `Pod/web-0` or `anyKind`. */

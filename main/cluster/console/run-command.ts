@@ -24,7 +24,15 @@ export interface CommandResult {
   /** By the `NAMESPACE/TYPE/NAME` that a failed line is about. They bypass the node too. */
   readonly findings?: Readonly<Record<string, CheckFinding>>
   /** With `findings`: all that is wrong in the cluster, errors first. */
-  readonly problems?: readonly CheckFinding[]
+  readonly problems?: readonly CheckProblem[]
+}
+
+/** A finding, with what tells whether a failed line can be about it. */
+export interface CheckProblem extends CheckFinding {
+  /** The object that shows the symptom. */
+  readonly origin?: { readonly kind: string; readonly name: string } | undefined
+  /** The workload whose call fails. It has its namespace only if another namespace has a workload of that name. */
+  readonly caller?: { readonly name: string; readonly namespace?: string | undefined } | undefined
 }
 
 export type RunCommand = (command: NodeCommand) => Promise<CommandResult>

@@ -3,7 +3,7 @@ import type { TrafficCause } from '../../../preload/contract/traffic.ts'
 import { listenerText, outranksPolicy } from '../../explain/diagnosis/judges/connection.ts'
 import type { HttpResponse } from '../../kernel/http.ts'
 import { hostPort } from '../../kernel/network/connection.ts'
-import { prose, type Prose } from '../../text/marked-text.ts'
+import { unmarked } from '../../text/marked-text.ts'
 import type { Backend } from './backends.ts'
 import { proxyCause } from './proxy-causes.ts'
 import type { Hop, RequestTrace } from './request-trace.ts'
@@ -18,7 +18,9 @@ export type Ending =
 export interface Diagnosis {
   readonly cause: TrafficCause
   /** If `after` is set, the message is `reason`, then the nodes whose kube-proxy chose the pod, then `after`. */
-  readonly reason: Prose
+  readonly reason: string
+  /** `reason` without the pod's name, for a summary that spans pods. Absent if it has no pod. */
+  readonly generalReason?: string
   readonly after?: string
   readonly chosenOn?: string
   /** Only how to avoid a loss while pods come and go. A lasting fault gets its fix from Problems. */
@@ -27,30 +29,47 @@ export interface Diagnosis {
   readonly nodes?: readonly string[]
 }
 
-type AwaitsPods = (service: string) => boolean
+interface Wording {
+  readonly awaitsPods: (service: string) => boolean
+  /** What a reason calls the pod that the request was sent to. */
+  readonly nameOf: (pod: string) => string
+}
+
+const inGeneral: Wording = { awaitsPods: () => false, nameOf: () => 'a pod' }
 
 /** Reads the cause of a failure from the request's trace. `asked` is its host and path. */
-export function diagnose(trace: RequestTrace, ending: Ending, asked: string, awaitsPods: AwaitsPods): Diagnosis {
+export function diagnose(
+  trace: RequestTrace,
+  ending: Ending,
+  asked: string,
+  awaitsPods: Wording['awaitsPods'],
+): Diagnosis {
+  const found = causeOf(trace, ending, asked, { awaitsPods, nameOf: (pod) => pod })
+  return found.pod ? { ...found, generalReason: causeOf(trace, ending, asked, inGeneral).reason } : found
+}
+
+function causeOf(trace: RequestTrace, ending: Ending, asked: string, wording: Wording): Diagnosis {
   const hop = trace.hops.at(-1)
-  if (ending.type === 'unresolved') return dnsFailure(hop, ending.message, ending.status !== 'TIMEOUT', awaitsPods)
+  if (ending.type === 'unresolved') return dnsFailure(hop, ending.message, ending.status !== 'TIMEOUT', wording)
   // A proxy's retry may come too late for the client. The cause is then the node that it waited for.
   const waitedFor = ending.type === 'timed out' && trace.hops.find((each) => each.role === 'proxy' && isDown(each))
-  const down = waitedFor && connectionFailure(waitedFor, trace.decision?.proxy, awaitsPods)
+  const down = waitedFor && connectionFailure(waitedFor, trace.decision?.proxy, wording)
   if (down) return down
   const { decision } = trace
   const isProxys = decision !== undefined && ending.type === 'status'
   if (isProxys && decision.outcome === 'no-endpoints')
-    return noEndpoints(decision.service ?? '', `${decision.proxy} found`, awaitsPods)
+    return noEndpoints(decision.service ?? '', `${decision.proxy} found`, wording)
   const byProxy = isProxys ? proxyCause(decision, asked) : undefined
   const wasSent = decision?.outcome === 'timeout' || decision?.outcome === 'upstream-failed'
   if (byProxy && (!wasSent || hop?.role !== 'proxy')) return byProxy
   // A response proves that the first hop worked. Without one, the proxy itself may have failed, not its backend.
   const failed = ending.type === 'status' ? hop : (trace.hops.findLast(isBrokenProxy) ?? hop)
-  const found = failed && connectionFailure(failed, decision?.proxy, awaitsPods)
+  const found = failed && connectionFailure(failed, decision?.proxy, wording)
   if (found) return found
   const pod = hop?.backend
   if (byProxy) return { ...byProxy, pod }
-  const name = pod?.name ?? (hop?.destination ? hostPort(hop.destination) : 'the server')
+  const server = hop?.destination ? hostPort(hop.destination) : 'the server'
+  const name = pod ? wording.nameOf(pod.name) : server
   if (ending.type === 'status')
     return {
       cause: 'app-error',
@@ -75,19 +94,25 @@ export function diagnose(trace: RequestTrace, ending: Ending, asked: string, awa
 /** `how` describes how a response without an error status differs from what an incident's clients expect. */
 export function wrongAnswer(pod: Backend | undefined, how: string): Diagnosis {
   const reason = `${pod?.name ?? 'the server'} ${how}`
-  return { cause: 'wrong-answer', reason, fix: 'Send the requests to the application itself.', pod }
+  return {
+    cause: 'wrong-answer',
+    reason,
+    ...(pod && { generalReason: `a pod ${how}` }),
+    fix: 'Send the requests to the application itself.',
+    pod,
+  }
 }
 
 const isDown = (hop: Hop): boolean => hop.obstacle?.type === 'down' || hop.condition?.type === 'node-down'
 const isBrokenProxy = (hop: Hop): boolean => hop.role === 'client' && hop.condition?.type === 'node-down'
 
-function connectionFailure(hop: Hop, proxy: string | undefined, awaitsPods: AwaitsPods): Diagnosis | undefined {
+function connectionFailure(hop: Hop, proxy: string | undefined, wording: Wording): Diagnosis | undefined {
   const { backend: pod, destination } = hop
   const obstacle = hop.obstacle?.type
-  const stopped = outranksPolicy(hop.condition) ? undefined : blocked(hop, awaitsPods)
+  const stopped = outranksPolicy(hop.condition) ? undefined : blocked(hop, wording)
   if (stopped) return stopped
   if (!destination) return undefined
-  const name = pod?.name ?? hostPort(destination)
+  const name = pod ? wording.nameOf(pod.name) : hostPort(destination)
   if (isDown(hop))
     return {
       cause: 'node-down',
@@ -112,7 +137,7 @@ function connectionFailure(hop: Hop, proxy: string | undefined, awaitsPods: Awai
       reason: `sent to ${name}, with no route there or back`,
       pod,
     }
-  if (pod) return podFailure(hop, pod, destination.port, proxy)
+  if (pod) return podFailure(hop, pod, name, destination.port, proxy)
   if (obstacle === 'no-host' || obstacle === 'no-rule' || obstacle === 'no-listener')
     return {
       cause: 'no-route',
@@ -123,9 +148,14 @@ function connectionFailure(hop: Hop, proxy: string | undefined, awaitsPods: Awai
   return undefined
 }
 
-function podFailure(hop: Hop, pod: Backend, port: number, proxy: string | undefined): Diagnosis | undefined {
+function podFailure(
+  hop: Hop,
+  pod: Backend,
+  name: string,
+  port: number,
+  proxy: string | undefined,
+): Diagnosis | undefined {
   const { condition } = hop
-  const { name } = pod
   const crash = condition?.type === 'crashed' ? `${condition.reason}, exit code ${condition.exitCode}` : undefined
   const crashFix = 'Find out why the container ended with kubectl describe pod and kubectl logs --previous.'
   if (hop.broken)
@@ -168,10 +198,10 @@ function podFailure(hop: Hop, pod: Backend, port: number, proxy: string | undefi
         pod,
       }
     case 'no-ports':
-      return { cause: 'not-listening', reason: prose`sent to ${listenerText(condition, name, port)}`, pod }
+      return { cause: 'not-listening', reason: `sent to ${unmarked(listenerText(condition, name, port))}`, pod }
     case 'other-ports':
     case 'other-address':
-      return { cause: 'wrong-port', reason: prose`sent to ${listenerText(condition, name, port)}`, pod }
+      return { cause: 'wrong-port', reason: `sent to ${unmarked(listenerText(condition, name, port))}`, pod }
     default:
       return undefined
   }
@@ -179,11 +209,11 @@ function podFailure(hop: Hop, pod: Backend, port: number, proxy: string | undefi
 
 function blocked(
   { service = '', backend: pod, translatedOn = '', obstacle: fact }: Hop,
-  awaitsPods: AwaitsPods,
+  wording: Wording,
 ): Diagnosis | undefined {
   switch (fact?.type) {
     case 'no-endpoints':
-      return noEndpoints(service, 'kube-proxy had', awaitsPods)
+      return noEndpoints(service, 'kube-proxy had', wording)
     case 'no-local-endpoints':
       return {
         cause: 'no-endpoints',
@@ -196,42 +226,42 @@ function blocked(
         cause: 'policy-drop',
         reason: `dropped by the loadBalancerSourceRanges of Service ${service}`,
       }
-    case 'policy':
+    case 'policy': {
+      const [, name = ''] = fact.pod.split('/')
       return {
         cause: 'policy-drop',
         reason:
           `dropped by NetworkPolicy ${fact.policies.join(', ')}, which allows no such ` +
-          `${fact.direction === 'ingress' ? 'ingress to' : 'egress from'} ${fact.pod.split('/')[1]}`,
+          `${fact.direction === 'ingress' ? `ingress to ${wording.nameOf(name)}` : `egress from ${name}`}`,
         pod: fact.direction === 'ingress' ? pod : undefined,
       }
+    }
     default:
       return undefined
   }
 }
 
-function noEndpoints(service: string, who: string, awaitsPods: AwaitsPods): Diagnosis {
+function noEndpoints(service: string, who: string, wording: Wording): Diagnosis {
   return {
     cause: 'no-endpoints',
     reason: `${who} no ready endpoint for Service ${service}`,
-    fix: awaitsPods(service)
+    fix: wording.awaitsPods(service)
       ? 'To serve while a pod is replaced, run several replicas with a PodDisruptionBudget.'
       : undefined,
   }
 }
 
-function dnsFailure(hop: Hop | undefined, message: string, answered: boolean, awaitsPods: AwaitsPods): Diagnosis {
+function dnsFailure(hop: Hop | undefined, message: string, answered: boolean, wording: Wording): Diagnosis {
   if (answered) return { cause: 'dns', reason: `DNS had no address for ${message}` }
   const fact = hop?.obstacle
-  const isStopped = hop && blocked(hop, awaitsPods) !== undefined
+  const isStopped = hop && blocked(hop, wording) !== undefined
   const found =
-    hop && (isStopped || fact?.type === 'down' || fact?.type === 'partition') && connectionFailure(hop, '', awaitsPods)
+    hop && (isStopped || fact?.type === 'down' || fact?.type === 'partition') && connectionFailure(hop, '', wording)
   const start = !isStopped || fact?.type === 'policy' ? 'the DNS query was' : 'for the DNS query,'
   const server = hop?.backend?.name ?? 'the name server'
   return {
     cause: 'dns',
-    reason: found
-      ? prose`${start} ${found.reason}${found.chosenOn ?? ''}`
-      : `the DNS query got no answer from ${server}`,
+    reason: found ? `${start} ${found.reason}${found.chosenOn ?? ''}` : `the DNS query got no answer from ${server}`,
     fix: found && found.cause === 'node-down' && hop?.isSpread ? found.fix : undefined,
     pod: hop?.backend,
     nodes: (found && found.nodes) || [],

@@ -1,6 +1,7 @@
 import type { Decision } from '../../../preload/contract/topics/scheduler.ts'
 import { emitRecord, objectKey } from '../../api/machinery/component-record.ts'
 import type { Process } from '../../kernel/machine.ts'
+import { lengthOf } from '../../text/marked-text.ts'
 import {
   describeAttempt,
   nodesShown,
@@ -85,7 +86,7 @@ function bytesOf(head: AttemptHead, results: NodeResults): number {
     180 * loads.length + 300 * (ranking?.leads.length ?? 0) + 400 * explained.length + 150 * preemption.length
   const texts = loads.reduce(
     (sum, { obstacle = '' }) => sum + obstacle.length,
-    message.length + rules.length + keptOff.length,
+    message.length + lengthOf(rules) + lengthOf(keptOff),
   )
   return 900 + texts + 60 * preFilter.length + perNode + scores.length * (150 + 16 * feasible.length)
 }

@@ -4,6 +4,7 @@ import { decodeBase64Text, isBase64 } from '../../api/machinery/codec/base64.ts'
 import { maskCredentials } from '../../api/machinery/masking/credentials.ts'
 import { mask, type TextMask } from '../../api/machinery/masking/text-mask.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
+import { withMarks } from '../../text/marked-text.ts'
 
 /** With the further lines of a wrapped block. The lookbehind saves a scan from every letter. */
 const longBase64 = /(?<![A-Za-z\d+/])[A-Za-z\d+/]{60,}(?:\n *[A-Za-z\d+/]{60,})*(?:\n *(?:[A-Za-z\d+/=]{4})+$)?=*/gm
@@ -57,7 +58,7 @@ export function assistantMask({ observer, load }: Cluster, others: readonly stri
   const secrets = [...(load.objects.list({ group: '', kind: 'Secret' }) as Secret[]), ...observer.secrets.earlier]
   // A value that is too short to look for in text is still distinct as it is stored.
   const stored = new Set(secrets.flatMap(({ data = {} }) => Object.values(data)))
-  const masked: TextMask = (text) =>
+  const masked = (text: string): string =>
     known(
       text
         // A digest or a container's ID has only one case.
@@ -66,5 +67,8 @@ export function assistantMask({ observer, load }: Cluster, others: readonly stri
     )
   // A list of objects repeats most of its strings.
   const seen = new Map<string, string>()
-  return (text) => seen.get(text) ?? seen.set(text, masked(text)).get(text)!
+  return (words) => {
+    const text = withMarks(words)
+    return seen.get(text) ?? seen.set(text, masked(text)).get(text)!
+  }
 }

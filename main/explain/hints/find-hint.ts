@@ -1,11 +1,12 @@
 import type { ShownFinding } from '../../../preload/contract/finding.ts'
 import type { Hint } from '../../../preload/contract/hints.ts'
 import type { EditedFile } from '../../../preload/contract/terminal-marks.ts'
+import type { TextMask } from '../../api/machinery/masking/text-mask.ts'
 import type { Snapshot } from '../diagnosis/snapshot.ts'
 import { findingsOf } from '../diagnosis/findings.ts'
 import { NotSimulatedError } from '../../kernel/not-simulated.ts'
 import type { CommandRun } from '../../node-commands/host/line-reports.ts'
-import { invisible, withFullStop, type Advice } from './base/advice.ts'
+import { invisible, type Advice } from './base/advice.ts'
 import { failedCallsSince } from './base/line-calls.ts'
 import { NodeFiles } from './base/node-files.ts'
 import type { Scene, Write } from './base/scene.ts'
@@ -34,7 +35,7 @@ import { typographicQuotes } from './typographic-quotes.ts'
 import { hostPort } from '../../kernel/network/connection.ts'
 import { dockerAdvice } from './tools/docker.ts'
 import { writtenSecrets } from '../../../preload/contract/secret-values.ts'
-import type { Prose } from '../../text/marked-text.ts'
+import { withFullStop } from '../../text/marked-text.ts'
 import { lineHasSecrets } from '../diagnosis/offered-commands.ts'
 import { objectOf } from './base/resource-objects.ts'
 
@@ -82,7 +83,7 @@ export async function findHint(
 }
 
 /** Masks the secrets that are in the typed line. The diagnosis has masked only the stored ones. */
-function maskedFinding(finding: ShownFinding, masked: (text: Prose) => string): ShownFinding {
+function maskedFinding(finding: ShownFinding, masked: TextMask): ShownFinding {
   const { sentence, cause, culprit } = finding
   const value = culprit?.value && masked(culprit.value)
   return { ...finding, sentence: masked(sentence), cause: masked(cause), culprit: culprit && { ...culprit, value } }

@@ -30,8 +30,8 @@ export function imitationHint(noted: readonly Assumed['record'][], snapshot: Sna
   const shown = (text: string): string => plain(maskOf(snapshot)(text))
   const sentences = [
     prose`In ${kind} ${code(metadata.name)}, ${shown(assumptionText(assumption))}.`,
-    instead && `Instead, ${shown(instead)}.`,
+    ...(instead ? [`Instead, ${shown(instead)}.`] : []),
     `You can find this${found.length > 1 ? ` and ${found.length - 1} more` : ''} in Problems, under Assumed.`,
   ]
-  return { machine: first.pod.spec?.nodeName ?? '', topic: 'effect', text: joined(sentences.filter(Boolean), ' ') }
+  return { machine: first.pod.spec?.nodeName ?? '', topic: 'effect', text: joined(sentences, ' ') }
 }

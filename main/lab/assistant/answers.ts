@@ -4,7 +4,7 @@ import { viewDeclarations, viewOfRoute } from '../../../preload/contract/views.t
 import { assistantLimits, shortened, type AskCluster } from '../../experiments/assistant/bridge.ts'
 import type { ProblemList } from '../../explain/problems/problem-list.ts'
 import { clockText } from '../../text/time.ts'
-import { joined, prose } from '../../text/marked-text.ts'
+import { joined, prose, withMarks } from '../../text/marked-text.ts'
 import { problemsText } from '../problems/text.ts'
 import { escapeInvisible } from '../rehearsal/reports/printable.ts'
 import { lessonText } from './lesson-text.ts'
@@ -100,7 +100,7 @@ const answers: { readonly [N in ToolName]: (input: ToolInputs[N], context: ToolC
       return [
         `Verdict: ${commands.length - ran.failed} of ${commands.length} commands succeeded. Problems ${seconds} s later: ` +
           `${gone.length} gone, ${added.length} new, ${after.problems.length - added.length} still there.`,
-        asData(await ask('mask', listed), third),
+        asData(await ask('mask', withMarks(listed)), third),
         'This ran on a copy, which is gone. The user’s lab is unchanged, and new pods there may get other names.',
         asData(ran.text, 2 * third),
       ].join('\n')

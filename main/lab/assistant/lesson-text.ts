@@ -1,4 +1,5 @@
 import type { CheckResult, LessonState, PredictionState } from '../../../preload/contract/lessons.ts'
+import { prose, withMarks } from '../../text/marked-text.ts'
 
 type Part = string | false | undefined
 
@@ -6,7 +7,7 @@ const predictionParts = ({ question, choices, choice, experiment, outcome }: Pre
   [`Prediction: ${question.trim()}`, ...choices.map((each) => `- ${each}`)].join('\n'),
   choice === undefined ? 'The user has not chosen yet.' : `The user chose: ${choice}`,
   experiment,
-  outcome && `Answer: ${outcome.answer}\n${outcome.explanation}`,
+  outcome && withMarks(prose`Answer: ${outcome.answer}\n${outcome.explanation}`),
 ]
 
 const checkText = ({ passed, checks, remarks = [] }: CheckResult): string =>

@@ -4,7 +4,7 @@ import { bisectText, progressText, testedUndo } from '../../explain/diagnosis/bi
 import { listedCommands, offered } from '../../explain/diagnosis/offered-commands.ts'
 import type { ListedProblem, ListedSearch, ProblemList } from '../../explain/problems/problem-list.ts'
 import { provenCause } from '../../explain/diagnosis/proven-cause.ts'
-import { prose, type Prose } from '../../text/marked-text.ts'
+import { prose, withMarks } from '../../text/marked-text.ts'
 import type { Lab } from '../lifecycle/lab.ts'
 import { findChange } from './find-change.ts'
 
@@ -14,7 +14,7 @@ const searchesMax = 5
 export interface SearchOptions {
   readonly showSecrets?: boolean | undefined
   readonly signal?: AbortSignal | undefined
-  readonly onProgress?: (line: Prose) => void
+  readonly onProgress?: (line: string) => void
 }
 
 function listed(result: BisectResult, showSecrets: boolean): ListedSearch {
@@ -55,7 +55,7 @@ export async function withSearches(lab: Lab, list: ProblemList, options: SearchO
     const tooMany = { state: 'refused', message: `Only the first ${searchesMax} problems are searched.` } as const
     const report = (progress: BisectProgress): void => {
       const { verdict, detail } = progressText(progress)
-      onProgress?.(prose`problem ${index + 1} of ${list.problems.length}: ${verdict.toLowerCase()} (${detail})`)
+      onProgress?.(withMarks(prose`problem ${index + 1} of ${list.problems.length}: ${verdict} (${detail})`))
     }
     const result = index < searchesMax ? await findChange(lab, problem.id, { signal, onProgress: report }) : tooMany
     signal.throwIfAborted()

@@ -1,4 +1,3 @@
-import { lowerFirst } from '../../../preload/contract/letter-case.ts'
 import type { DownloadsState } from '../../../preload/contract/downloads.ts'
 import type { CallPermit } from '../../kernel/call-permit.ts'
 import type { Downloader, DownloadRequest, DownloadResult } from '../../kernel/downloads.ts'
@@ -21,8 +20,8 @@ export interface DownloadFlags {
 }
 
 export interface GateOptions extends DownloadFlags, Pick<FetcherOptions, 'transport' | 'limits'> {
-  /** Refuses every download with this sentence, and asks for no consent. */
-  readonly unavailable?: string
+  /** Refuses every download and call, and asks for no consent. */
+  readonly isUnavailable?: boolean
   readonly cacheFolder?: string
   readonly settingsPath?: string
   /** Told when saving a rule replaces a damaged settings file. */
@@ -37,7 +36,7 @@ export class DownloadGate {
   readonly isLoopbackOpen: () => boolean
   readonly cache: DownloadCache | undefined
   readonly #fetcherOptions: FetcherOptions
-  readonly #unavailable: string | undefined
+  readonly #isUnavailable: boolean
   #fetcher: Promise<Fetcher> | undefined
   #permits: Promise<CallPermits> | undefined
 
@@ -53,7 +52,7 @@ export class DownloadGate {
     this.callConsent = new Consent({ purpose: 'call', allow: allowCalls, mirrors: new Map(), settings, isUntrusted })
     this.isLoopbackOpen = () => options.opensLoopback === true && !isUntrusted()
     this.cache = cacheFolder === undefined ? undefined : new DownloadCache(cacheFolder)
-    this.#unavailable = options.unavailable && lowerFirst(options.unavailable).replace(/\.$/, '')
+    this.#isUnavailable = options.isUnavailable === true
     this.#fetcherOptions = { consent: this.consent, cache: this.cache, mirrors, transport, limits }
   }
 
@@ -64,7 +63,7 @@ export class DownloadGate {
 
   /** Decides whether the API server may call a real server, and at which addresses. Never rejects. */
   async permitCall(url: string, signal: AbortSignal): Promise<CallPermit> {
-    if (this.#unavailable) return { problem: 'calling a server outside the lab needs the desktop app' }
+    if (this.#isUnavailable) return { problem: 'calling a server outside the lab needs the desktop app' }
     const { callConsent: consent, isLoopbackOpen } = this
     const { transport } = this.#fetcherOptions
     try {
@@ -103,7 +102,8 @@ export class DownloadGate {
 
   async #fetch(request: DownloadRequest, signal: AbortSignal, onPrompt: () => void): Promise<DownloadResult> {
     try {
-      if (this.#unavailable) throw new Refusal('unavailable', new URL(request.url).origin, this.#unavailable)
+      if (this.#isUnavailable)
+        throw new Refusal('unavailable', new URL(request.url).origin, 'downloads need the desktop app')
       // Loaded at the first download, so that it costs a lab's start nothing.
       this.#fetcher ??= import('./fetcher.ts').then(({ Fetcher }) => new Fetcher(this.#fetcherOptions))
       return await (await this.#fetcher).fetch(request, { signal, onPrompt })

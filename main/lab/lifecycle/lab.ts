@@ -13,6 +13,7 @@ import type { FramePort, LabFrame, PortState, WindowFrame } from '../../../prelo
 import type { LabState } from '../../../preload/contract/lab.ts'
 import type { BranchProgress, ExactMoment } from '../../../preload/contract/moment.ts'
 import { missingOn } from '../../../preload/contract/hosts.ts'
+import { code } from '../../text/marked-text.ts'
 import { BranchError } from '../errors/branch-error.ts'
 import { explainDiskFull } from '../errors/disk-full.ts'
 import { promoteThread, sendReplayTarget, startThread } from './cluster-thread.ts'
@@ -127,7 +128,7 @@ export class Lab {
     const isCacheTemporary = options.ephemeral && options.downloads?.temporaryCache
     this.gate = new DownloadGate({
       ...options.downloads,
-      unavailable: missingOn(options.host, 'downloads'),
+      isUnavailable: missingOn(options.host, 'downloads') !== undefined,
       cacheFolder: join(isCacheTemporary ? this.folder : options.home, 'cache', 'downloads'),
       settingsPath: settingsPathIn(options.home),
       warn: (message) => this.warn(message),

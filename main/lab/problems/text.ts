@@ -9,7 +9,7 @@ import type { ListedProblem, ListedSearch, ProblemList } from '../../explain/pro
 import { printable } from '../rehearsal/reports/printable.ts'
 import { assumedSummary, detailsOf, originText, type AssumedEntry } from '../../explain/problems/assumed/lines.ts'
 import { unknownPart } from '../../explain/diagnosis/brief.ts'
-import { prose, type Prose } from '../../text/marked-text.ts'
+import { prose, withMarks, type Prose } from '../../text/marked-text.ts'
 
 export interface TextOptions {
   readonly isVerbose?: boolean | undefined
@@ -25,7 +25,7 @@ const affectedMax = 12
 /** Later lines are indented too, so that text from the cluster cannot pass for another finding. */
 const row = (label: string, ...texts: readonly (Prose | undefined)[]): string[] =>
   texts
-    .flatMap((text) => text?.split('\n') ?? [])
+    .flatMap((text) => (text === undefined ? [] : withMarks(text).split('\n')))
     .map((line, index) => `  ${(index === 0 ? label : '').padEnd(labelWidth)}${line}`.trimEnd())
 
 function suspectText({ target, field, value }: Suspect): string {

@@ -95,7 +95,7 @@ test('"Allow once" covers one whole command', async () => {
 })
 
 test('a host without downloads says that it cannot install packages', async () => {
-  npm.useGate({ unavailable: 'Downloads need the desktop app.' })
+  npm.useGate({ isUnavailable: true })
   expect((await (await npm.project(needing('good'))).sh('npm install')).err).toBe(
     'orrery: installing npm packages in a browser is not simulated: nothing is installed; downloads need the desktop app\n',
   )

@@ -1,4 +1,3 @@
-import type { Prose } from '../../../text/marked-text.ts'
 import type { KubeObject } from '../../machinery/object.ts'
 import type { Loop } from './loop.ts'
 
@@ -16,7 +15,7 @@ export interface StepRecorder {
   isCurrent(): boolean
   read(kind: KindName, objects: readonly KubeObject[]): void
   /** Adds a sentence to the step's reason. */
-  readonly explain: (sentence: Prose) => void
+  readonly explain: (sentence: string) => void
   changedRules(text: string): void
   failed(error: unknown): void
   requeued(afterMs: number): void

@@ -1,4 +1,5 @@
 /** Helpers for the sentences in which loops give their reasons. */
+import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import { proseList } from '../../machinery/prose-list.ts'
 import { code, prose, unmarked, type Prose } from '../../../text/marked-text.ts'
 
@@ -10,8 +11,8 @@ export const seconds = (durationMs: number): string => `${Math.round(durationMs 
 export const sizeText = (quantity: string): string => quantity.replace(/^([\d.]+)([KMGT]i?)$/, '$1 $2B')
 
 /** Words a marked reason for the debugger, which shows plain text. */
-export const reasonSentence = (reason: string, action?: Prose): string =>
-  unmarked(prose`${reason.charAt(0).toUpperCase()}${reason.slice(1)}${action ? prose`, so it ${action}` : ''}.`)
+export const reasonSentence = (reason: Prose, action?: Prose): string =>
+  unmarked(prose`${capitalized(reason)}${action ? prose`, so it ${action}` : ''}.`)
 
 /** Lists the objects' names, each marked as code. */
 export const namesOf = (objects: readonly { readonly metadata: { readonly name: string } }[]): Prose =>

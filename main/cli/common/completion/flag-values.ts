@@ -1,4 +1,5 @@
 /** The values of flags that need no cluster: fixed words, and files. */
+import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import type { Candidate, Choices } from '../../../api/machinery/flags/candidate.ts'
 import type { Flag } from '../../../api/machinery/flags/flag.ts'
 import { anyFile, described, folders } from './choices.ts'
@@ -6,73 +7,80 @@ import { anyFile, described, folders } from './choices.ts'
 /** By flag name, the commonest first. Commands give one name different values, so each flag's help picks its own. */
 const meanings: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   cascade: {
-    background: 'Delete the object now, and its dependents afterwards',
-    foreground: 'Delete the dependents first',
-    orphan: 'Leave the dependents in place',
+    background: 'delete the object now, and its dependents afterwards',
+    foreground: 'delete the dependents first',
+    orphan: 'leave the dependents in place',
   },
   'dry-run': {
-    client: 'Build the objects without sending them',
-    server: 'Let the API server check them, but store nothing',
-    none: 'Really make the change',
+    client: 'build the objects without sending them',
+    server: 'let the API server check them, but store nothing',
+    none: 'really make the change',
   },
   'image-pull-policy': {
-    IfNotPresent: 'Pull only if the node lacks the image',
-    Always: 'Ask the registry at every start',
-    Never: 'Use only an image that the node has',
+    IfNotPresent: 'pull only if the node lacks the image',
+    Always: 'ask the registry at every start',
+    Never: 'use only an image that the node has',
   },
-  'load-restrictor': { LoadRestrictionsNone: 'Allow files outside the directory' },
+  'load-restrictor': { LoadRestrictionsNone: 'allow files outside the directory' },
   output: {
-    wide: 'The table with more columns',
-    yaml: 'Everything, as YAML',
-    json: 'Everything, as JSON',
-    name: 'Only the names',
-    'jsonpath=': 'The fields that you choose',
-    'custom-columns=': 'A table of the fields that you choose',
-    table: 'A table',
-    plaintext: 'Plain text',
+    wide: 'the table with more columns',
+    yaml: 'everything, as YAML',
+    json: 'everything, as JSON',
+    name: 'only the names',
+    'jsonpath=': 'the fields that you choose',
+    'custom-columns=': 'a table of the fields that you choose',
+    table: 'a table',
+    plaintext: 'plain text',
     kyaml: 'YAML with braces and quoted strings',
-    'jsonpath-as-json=': 'The fields that you choose, as JSON',
-    'go-template=': 'The result of a Go template',
-    'jsonpath-file=': 'The fields that a file chooses',
-    'custom-columns-file=': 'A table whose columns a file chooses',
-    'go-template-file=': 'The result of a Go template in a file',
+    'jsonpath-as-json=': 'the fields that you choose, as JSON',
+    'go-template=': 'the result of a Go template',
+    'jsonpath-file=': 'the fields that a file chooses',
+    'custom-columns-file=': 'a table whose columns a file chooses',
+    'go-template-file=': 'the result of a Go template in a file',
   },
-  'override-type': { merge: 'A JSON merge patch', strategic: 'A strategic merge patch', json: 'A JSON patch' },
-  'preemption-policy': { PreemptLowerPriority: 'Evict pods of lower priority', Never: 'Wait for room' },
+  'override-type': { merge: 'a JSON merge patch', strategic: 'a strategic merge patch', json: 'a JSON patch' },
+  'preemption-policy': { PreemptLowerPriority: 'evict pods of lower priority', Never: 'wait for room' },
   profile: {
-    general: 'Suits most debugging',
-    baseline: 'Meets the baseline Pod Security Standard',
-    restricted: 'Meets the restricted Pod Security Standard',
-    netadmin: 'May configure the network',
-    sysadmin: 'A privileged container',
-    cpu: 'Where kubectl spends its time',
-    heap: 'What kubectl keeps in memory',
+    general: 'suits most debugging',
+    baseline: 'meets the baseline Pod Security Standard',
+    restricted: 'meets the restricted Pod Security Standard',
+    netadmin: 'may configure the network',
+    sysadmin: 'a privileged container',
+    cpu: 'where kubectl spends its time',
+    heap: 'what kubectl keeps in memory',
   },
-  protocol: { TCP: 'The default, which HTTP uses', UDP: 'Datagrams, which DNS uses', SCTP: 'Used in telecoms' },
+  protocol: { TCP: 'the default, which HTTP uses', UDP: 'datagrams, which DNS uses', SCTP: 'used in telecoms' },
   restart: {
-    Never: 'Leave the container stopped',
-    OnFailure: 'Restart the container if it fails',
-    Always: 'Restart the container whenever it stops',
+    Never: 'leave the container stopped',
+    OnFailure: 'restart the container if it fails',
+    Always: 'restart the container whenever it stops',
   },
-  'session-affinity': { ClientIP: 'Keep each client on one pod', None: 'Spread connections over the pods' },
-  'sort-by': { cpu: 'Most CPU first', memory: 'Most memory first', name: 'By name', kind: 'By kind' },
+  'session-affinity': { ClientIP: 'keep each client on one pod', None: 'spread connections over the pods' },
+  'sort-by': { cpu: 'most CPU first', memory: 'most memory first', name: 'by name', kind: 'by kind' },
   type: {
-    ClusterIP: 'An address inside the cluster',
-    NodePort: 'Also a port on every node',
-    LoadBalancer: 'Also an address outside the cluster',
-    ExternalName: 'A DNS alias',
-    merge: 'Replaces lists whole',
-    json: 'A list of operations, such as add and remove',
-    strategic: 'Merges lists by their keys. The default.',
+    ClusterIP: 'an address inside the cluster',
+    NodePort: 'also a port on every node',
+    LoadBalancer: 'also an address outside the cluster',
+    ExternalName: 'a DNS alias',
+    merge: 'replaces lists whole',
+    json: 'a list of operations, such as add and remove',
+    strategic: 'merges lists by their keys, and is the default',
   },
-  types: { Warning: 'Events about problems', Normal: 'All other events' },
-  validate: { strict: 'Fail on unknown fields', warn: 'Warn of unknown fields', ignore: 'Drop unknown fields' },
+  types: { Warning: 'events about problems', Normal: 'all other events' },
+  validate: { strict: 'fail on unknown fields', warn: 'warn of unknown fields', ignore: 'drop unknown fields' },
 }
 
-export function fixedValues({ name, help, type }: Pick<Flag, 'name' | 'help' | 'type'>): Candidate[] {
-  if (type === 'bool') return described({ true: 'Turn it on', false: 'Turn it off' })
+/** A clause for each fixed word of a flag. */
+export function valueMeanings({ name, help }: Pick<Flag, 'name' | 'help'>): Map<string, string> {
   const named = new Set(help.split(/[^\w-]+/))
-  return described(meanings[name] ?? {}).filter(({ text }) => named.has(text.replace(/=$/, '')))
+  return new Map(Object.entries(meanings[name] ?? {}).filter(([word]) => named.has(word.replace(/=$/, ''))))
+}
+
+export function fixedValues(flag: Pick<Flag, 'name' | 'help' | 'type'>): Candidate[] {
+  if (flag.type === 'bool') return described({ true: 'Turn it on', false: 'Turn it off' })
+  return described(
+    Object.fromEntries(Array.from(valueMeanings(flag), ([word, meaning]) => [word, capitalized(meaning)])),
+  )
 }
 
 const folderFlags = /^(?:kustomize|destination|repository-cache)$|dir(?:ectory)?$/

@@ -15,7 +15,7 @@ const nodesNamedMax = 20
 
 /** One decision for each obstacle that keeps the DaemonSet's pods off some nodes. */
 export function skipsNodes(set: DaemonSet, nodes: readonly Node[]): OwnDecision[] {
-  const skipped = new Map<string, Node[]>()
+  const skipped = new Map<Prose, Node[]>()
   for (const node of nodes) {
     const obstacle = obstacleText(set, node)
     if (obstacle && !skipped.get(obstacle)?.push(node)) skipped.set(obstacle, [node])

@@ -177,7 +177,7 @@ class DeploymentController {
         waitsWhilePaused(deployment, !found.newSet || activeOf(found.old).length > 0),
       )
     else if (plan.length === 0)
-      this.#context.explain(keyOf(deployment))?.(`${sizeText(deployment)}, so it scales nothing.`)
+      this.#context.explain(keyOf(deployment))?.(prose`${sizeText(deployment)}, so it scales nothing.`)
     const sized = await this.#control.scaleAll(found, plan, () => sizeReason(deployment))
     if (deployment.spec?.paused) await this.#cleanUp(sized)
     return this.#syncStatus(sized, (current, all, newSet) => countedStatus(current, all, newSet, this.#now()))

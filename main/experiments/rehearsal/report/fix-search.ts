@@ -1,4 +1,6 @@
+import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import type { FindingKind, RehearsalFix, ScenarioName } from '../../../../preload/contract/rehearsal.ts'
+import { proseList } from '../../../api/machinery/prose-list.ts'
 import type { CheckedInput } from '../input/input.ts'
 import { idOf, isWorkload, keyOfId } from '../input/objects.ts'
 import { groupsOf, workloadsOf } from '../input/workloads.ts'
@@ -95,14 +97,10 @@ export function bestFix(trials: readonly Trial[], kind: FindingKind): RehearsalF
         .find(Boolean) ?? 0,
   )
   if (!best) return undefined
-  const title = best.remedies
-    .map((remedy) => remedy.title)
-    .join(', ')
-    .replace(/, (?!.*, )/, ' and ')
-    .replace(/\b(add .*(?:,| and)) add /g, '$1 ')
+  const titles = best.remedies.map(({ title, added }, at, all) => (added && all[at - 1]?.added ? added : title))
   const risks = best.remedies.flatMap(({ risk }) => risk ?? [])
   return {
-    title: title[0]!.toUpperCase() + title.slice(1),
+    title: capitalized(proseList(titles, Infinity)),
     patches: combined(best.remedies.flatMap(({ patches }) => patches)),
     before,
     after: figuresOf(best.results, kind),

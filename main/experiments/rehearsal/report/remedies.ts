@@ -11,9 +11,13 @@ import { hadOutage, type SeedResult } from './findings.ts'
 export interface Remedy {
   /** A clause such as `add a readiness probe`. */
   readonly title: string
+  /** What the title adds. It stands alone after another addition, as in "add a probe and a budget". */
+  readonly added?: string
   readonly patches: readonly ObjectPatch[]
   readonly risk?: string
 }
+
+const adding = (added: string): Pick<Remedy, 'title' | 'added'> => ({ title: `add ${added}`, added })
 
 /** What a placeholder cannot show. Each completes "Not tested:". */
 const risks = {
@@ -85,7 +89,7 @@ class Remedies {
     const changes = servers.map(
       ([container, port]) => [container, { readinessProbe: { tcpSocket: { port } } }] as const,
     )
-    return { title: 'add a readiness probe', patches: [this.#podPatch(this.#containers(changes))] }
+    return { ...adding('a readiness probe'), patches: [this.#podPatch(this.#containers(changes))] }
   }
 
   /** Neither a probe nor a hook takes a pod out of such a Service. */
@@ -112,7 +116,7 @@ class Remedies {
       .filter(([{ lifecycle }]) => !lifecycle?.preStop)
       .map(([container]) => [container, { lifecycle: { preStop: { sleep: { seconds } } } }] as const)
     if (changes.length === 0) return undefined
-    return { title: `add a preStop sleep of ${seconds} s`, patches: [this.#podPatch(this.#containers(changes))] }
+    return { ...adding(`a preStop sleep of ${seconds} s`), patches: [this.#podPatch(this.#containers(changes))] }
   }
 
   gracePeriod(): Remedy | undefined {
@@ -188,7 +192,7 @@ class Remedies {
       metadata: { name, namespace },
       spec: { maxUnavailable: 1, selector: this.#spec.selector },
     }
-    return { title: 'add a disruption budget', patches: [{ target, action: 'create', body }] }
+    return { ...adding('a disruption budget'), patches: [{ target, action: 'create', body }] }
   }
 
   relaxedBudget(): Remedy | undefined {

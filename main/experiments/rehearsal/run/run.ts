@@ -1,6 +1,8 @@
+import { asSentence } from '../../../../preload/contract/letter-case.ts'
 import type { RehearsalRun, ScenarioName } from '../../../../preload/contract/rehearsal.ts'
 import { isPodReady } from '../../../api/machinery/pod.ts'
 import type { Cluster } from '../../../cluster/cluster.ts'
+import { withFullStop } from '../../../text/marked-text.ts'
 import { coverageOf, survivorsOf } from '../input/coverage.ts'
 import { replicasOf } from '../input/objects.ts'
 import { workloadsOf } from '../input/workloads.ts'
@@ -8,7 +10,7 @@ import type { RunResult } from '../report/run-result.ts'
 import { requestRate } from './observe/connect.ts'
 import { checkJobs } from './observe/jobs.ts'
 import { Stage } from './observe/stage.ts'
-import { sentence, Subject, whileProgressing } from './observe/subject.ts'
+import { Subject, whileProgressing } from './observe/subject.ts'
 import { Traffic } from './observe/traffic.ts'
 import { deletePod } from './scenarios/delete-pod.ts'
 import { drain } from './scenarios/drain.ts'
@@ -95,14 +97,14 @@ export async function performRun(cluster: Cluster, run: RehearsalRun): Promise<R
 async function awaitInstall(stage: Stage, subject: Subject, refusal: string | undefined): Promise<void> {
   const { result } = subject
   const it = stage.run.from ? 'The previous release' : 'It'
-  if (refusal) result.notTested = `${it} could not be installed: ${refusal.replace(/\.$/, '')}.`
+  if (refusal) result.notTested = `${it} could not be installed: ${withFullStop(refusal)}`
   // An upgrade adds it.
   else if (!subject.live) return
   else if (!(await whileProgressing(stage, [subject], () => subject.isSettled()))) {
     const { text, messages, isUnschedulable } = subject.obstacle()
     // With some replicas running, the cluster suits the pod, and the workload's own rules keep the others out.
     if (isUnschedulable && !stage.run.from && subject.pods().some(isPodReady))
-      subject.report('unschedulable', 'Not every replica can be scheduled', sentence(text), messages)
-    result.notTested ??= `${it} never became ready: ${text}.`
+      subject.report('unschedulable', 'Not every replica can be scheduled', asSentence(text), messages)
+    result.notTested ??= `${it} never became ready: ${text}`
   } else if (subject.desired === 0 && subject.id.kind === 'DaemonSet') result.notTested = 'It selects no node.'
 }

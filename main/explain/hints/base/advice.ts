@@ -1,10 +1,10 @@
-import { code as marked, prose, type Prose } from '../../../text/marked-text.ts'
+import { code as marked, joined, markedParts, prose, type Prose } from '../../../text/marked-text.ts'
 import { proseList } from '../../../api/machinery/prose-list.ts'
 import type { Hint } from '../../../../preload/contract/hints.ts'
 
 /** What a rule knows about a mistake. `find-hint.ts` turns it into a hint. */
 export interface Advice extends Pick<Hint, 'topic' | 'place' | 'rule' | 'finding' | 'findingId'> {
-  /** Says what is wrong, and then what to do. The last sentence has no full stop, but may have a question mark. */
+  /** Says what is wrong, and then what to do. The last sentence needs no full stop. */
   readonly text: Prose
   /** The corrected command, which replaces the failed one in its pipeline. */
   readonly argv?: readonly string[] | undefined
@@ -41,16 +41,20 @@ export function code(text: string | number): Prose {
   return marked(plain(whole.length > codeLengthMax ? `${whole.slice(0, codeLengthMax)}…` : whole))
 }
 
+/** Escapes the names and words of a sentence that was not written for a terminal. */
+export const escaped = (sentence: Prose): Prose =>
+  joined(
+    markedParts(sentence).map(({ text, isCode }) => (isCode ? code(text) : plain(text))),
+    '',
+  )
+
 /** Marks each name as code, and joins them as in "a, b and c". */
-export function listOf(names: readonly Prose[], conjunction: 'and' | 'or' = 'and', max = listedMax): Prose {
+export function listOf(names: readonly string[], conjunction: 'and' | 'or' = 'and', max = listedMax): Prose {
   return proseList([...new Set(names)].map(code), max, conjunction)
 }
 
 /** Asks about a likely typo. */
 export const didYouMean = (...names: readonly string[]): Prose => prose`Did you mean ${listOf(names, 'or')}?`
-
-/** Ends an advice's last sentence, unless it is a question. */
-export const withFullStop = (text: Prose): Prose => (text.endsWith('?') ? text : prose`${text}.`)
 
 export const withArticle = (noun: string): string => `${/^[aeio]/i.test(noun) ? 'an' : 'a'} ${plain(noun)}`
 

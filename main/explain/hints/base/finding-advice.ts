@@ -1,7 +1,7 @@
-import { joined, markedParts } from '../../../text/marked-text.ts'
+import { lengthOf } from '../../../text/marked-text.ts'
 import { findingId, shownFinding } from '../../diagnosis/brief.ts'
 import type { Finding } from '../../diagnosis/diagnosis.ts'
-import { code, plain, type Advice } from './advice.ts'
+import { escaped, type Advice } from './advice.ts'
 
 /** A longer cause would not fit under the terminal, so the hint takes its first sentence. */
 const causeLengthMax = 320
@@ -10,11 +10,6 @@ const causeLengthMax = 320
 export function diagnosed(found: Finding | undefined, argv?: readonly string[]): Advice | undefined {
   if (!found) return undefined
   const finding = shownFinding(found)
-  const sentences = finding.cause.length > causeLengthMax ? finding.sentence : finding.cause
-  const parts = markedParts(sentences.replace(/\.$/, ''))
-  const text = joined(
-    parts.map((part) => (part.isCode ? code(part.text) : plain(part.text))),
-    '',
-  )
+  const text = escaped(lengthOf(finding.cause) > causeLengthMax ? finding.sentence : finding.cause)
   return { topic: 'cluster', text, argv, finding, findingId: findingId(found) }
 }

@@ -1,14 +1,14 @@
 /** No connection, no identity, or no permission. */
 import { Grants } from '../../../api/kinds/rbac/grants.ts'
 import { nearestRule } from '../../../api/kinds/rbac/nearest-rule.ts'
-import { joined, markedParts, prose, type Prose } from '../../../text/marked-text.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { serviceAccountName, serviceAccountPrefix } from '../../../api/kinds/rbac/subjects.ts'
 import { nearestNames } from '../../../api/machinery/nearest-name.ts'
 import type { ServerAccess } from '../../../cli/common/config/kubeconfig.ts'
 import { namesOf } from '../../../cli/common/config/access.ts'
 import type { ClientRefusal } from '../../../control-plane/apiserver/pipeline/client-refusal.ts'
 import { causeOf } from '../../../kernel/failure-cause.ts'
-import { code, didYouMean, listOf, only, plain, state, type Advice } from '../base/advice.ts'
+import { code, didYouMean, escaped, listOf, only, state, type Advice } from '../base/advice.ts'
 import { nearPath } from '../base/missing-file.ts'
 import { controlPlaneOf, isOnControlPlane, type Scene } from '../base/scene.ts'
 import { useOf, withFlag } from '../../../api/machinery/flags/reading.ts'
@@ -18,13 +18,6 @@ import { globalValues, type KubectlRun } from './run.ts'
 import { configOf } from './trial.ts'
 
 const adminConfig = '/etc/kubernetes/admin.conf'
-
-/** Escapes what is invisible in a marked text, and keeps its marks. */
-const escaped = (marked: string): Prose =>
-  joined(
-    markedParts(marked).map(({ text, isCode }) => (isCode ? code(text) : plain(text))),
-    '',
-  )
 
 /** Explains a client that found no kubeconfig, and so tried `localhost:8080`. */
 export function noKubeconfig(scene: Scene): Advice | undefined {
@@ -133,7 +126,7 @@ export function forbidden(run: KubectlRun, { record }: ClientRefusal): Advice | 
   const home = only([...new Set(homes.map((grant) => grant.namespace))])
   if (home && namespace && !run.isDestructive && !useOf(run, 'namespace'))
     return inNamespace(run, prose`${problem}, but is allowed to in ${code(home)}`, home)
-  const nearby = nearestRule(grants, user, request)?.sentence.replace(/\.$/, '')
+  const nearby = nearestRule(grants, user, request)?.sentence
   const binding = namespace ? 'RoleBinding or ClusterRoleBinding' : 'ClusterRoleBinding'
   return (
     wrongAccount(run) ?? state(prose`${problem}. ${nearby ? escaped(nearby) : `No ${binding} grants that permission`}`)

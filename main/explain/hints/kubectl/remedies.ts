@@ -3,7 +3,7 @@ import { useOf } from '../../../api/machinery/flags/reading.ts'
 import { prose } from '../../../text/marked-text.ts'
 import { remedyOf, remedyTypes } from '../../diagnosis/remedies/table.ts'
 import { typeName } from '../../objects/relations/object-reader.ts'
-import { code, plain, state, type Advice } from '../base/advice.ts'
+import { code, escaped, plain, state, type Advice } from '../base/advice.ts'
 import { nameIn, type KubectlRun } from './run.ts'
 import { objectsOf } from '../base/resource-objects.ts'
 
@@ -27,8 +27,7 @@ export function remedyAdvice(run: KubectlRun): Advice | undefined {
         run.cluster.snapshot,
       )
       if (!remedy) continue
-      // The table marks names with backticks, and the rest of a name is escaped like any other.
-      const text = prose`${remedy.lack} ${remedy.offer}`.slice(0, -1).split('`').map(plain).join('`')
+      const text = escaped(prose`${remedy.lack} ${remedy.offer}`)
       return state(prose`${plain(resource.kind)} ${code(object.metadata.name)} is waiting. ${text}`)
     }
   }

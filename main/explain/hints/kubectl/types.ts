@@ -150,5 +150,5 @@ export function unsupportedKind(run: KubectlRun, kind: string): SyntaxRepairs {
     object &&
     !owner &&
     prose`${problem}. ${code(name)} has no Deployment or other controller that could ${isScaling ? 'add replicas' : 'replace it'}`
-  return { repairs: [repairs], otherwise: single ? state(single) : syntax(capitalized(problem + remedy)) }
+  return { repairs: [repairs], otherwise: single ? state(single) : syntax(capitalized(prose`${problem}${remedy}`)) }
 }

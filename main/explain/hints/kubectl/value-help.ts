@@ -1,8 +1,9 @@
 /** Says what a flag does with the value that it was given, in the words of Tab's list. */
 import type { DeclaredFlag } from '../../../api/machinery/flags/reading.ts'
 import { CliError } from '../../../cli/common/cli-error.ts'
-import { fixedValues } from '../../../cli/common/completion/flag-values.ts'
+import { valueMeanings } from '../../../cli/common/completion/flag-values.ts'
 import { compileJsonPath, type Step, type TemplateNode } from '../../../cli/kubectl/printing/json-path.ts'
+import { withFullStop } from '../../../text/marked-text.ts'
 
 /** The reading of a longer template would be harder to follow than the template. */
 const templateLengthMax = 300
@@ -11,10 +12,9 @@ const templateLengthMax = 300
 export function valueHelp({ name, type, help = '' }: DeclaredFlag, value: string): string | undefined {
   if (type === 'bool') return undefined
   const [, word = '', template = ''] = /^([^=]*=?)(.*)$/s.exec(value) ?? []
-  const description = fixedValues({ name, type, help }).find(({ text }) => text === word)?.description
-  if (description === undefined) return undefined
-  const meaning = description.charAt(0).toLowerCase() + description.slice(1)
-  if (name !== 'output') return `${help.replace(/\.$/, '')}. With ${word}: ${meaning}`
+  const meaning = valueMeanings({ name, help }).get(word)
+  if (meaning === undefined) return undefined
+  if (name !== 'output') return `${withFullStop(help)} With ${word}: ${meaning}`
   const reading = /^jsonpath(?:-as-json)?=$/.test(word) ? templateReading(template) : ''
   return `Print ${meaning}${reading && `: ${reading}`}`
 }

@@ -60,8 +60,7 @@ export function timedOut(run: KubectlRun): Advice | undefined {
   const object = only(objects)
   const health = object && resource?.builtIn?.health(object as KubeObject, run.now)
   if (found || !object || !health || health.mark === 'running') return found
-  const fact = plain(health.sentence.replace(/\.$/, ''))
-  return state(prose`${plain(object.kind)} ${code(object.metadata.name)} is not ready yet. ${fact}`)
+  return state(prose`${plain(object.kind)} ${code(object.metadata.name)} is not ready yet. ${plain(health.sentence)}`)
 }
 
 /** Says which pods hold a drain up. Only the harmless flag is offered as a correction. */

@@ -1,8 +1,7 @@
 /** Finds the mistakes in an editor's text. */
 import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import type { ManifestCalls, ManifestMistake, TextEdit } from '../../../../preload/contract/manifest-check.ts'
-import { prose, type Prose } from '../../../text/marked-text.ts'
-import { withFullStop } from '../base/advice.ts'
+import { prose, withFullStop, type Prose } from '../../../text/marked-text.ts'
 import type { ClusterState } from '../base/cluster-state.ts'
 import { objectOf } from '../base/resource-objects.ts'
 import { examine, objectsIn, type Document } from './document.ts'
@@ -39,7 +38,7 @@ type Rules = (document: Document, isNew: NonNullable<Examination['isNew']>) => G
  * is never repaired, because what follows from a repair is only certain in a text that is refused anyway.
  */
 function* mistakesBehind(copy: RepairedDocument, rules: Rules): Generator<ManifestMistake, boolean> {
-  const seen = new Set<string>()
+  const seen = new Set<Prose>()
   const isNew = (what: Prose, from: number): boolean => {
     const id = prose`${what} ${copy.rangeBefore({ from, to: from }).from}`
     return !seen.has(id) && Boolean(seen.add(id))

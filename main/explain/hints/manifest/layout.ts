@@ -92,7 +92,7 @@ function* punctuationAt(lines: readonly string[], line: number): Generator<Edit>
     prose`a quote is not closed. Add the closing ${code(quote)}`,
     prose`Add the closing ${code(quote)}`,
   ]
-  const edits: [pattern: RegExp, replacement: Prose, text: Prose, title: Prose][] = [
+  const edits: [pattern: RegExp, replacement: string, text: Prose, title: Prose][] = [
     [/^( *) {2}(?=[\w"'])/, '$1- ', item, 'Add a dash'],
     [/^( *)(?=[\w"'])/, '$1- ', item, 'Add a dash'],
     [

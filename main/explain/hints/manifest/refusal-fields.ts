@@ -1,5 +1,4 @@
 /** Finds the fields for which admission refused an object. It asks admission's own rules, and only words their answers. */
-import { lowerFirst } from '../../../../preload/contract/letter-case.ts'
 import type { AdmissionRefusal } from '../../../../preload/contract/object-failure.ts'
 import type { Container, LimitRangeItem, PersistentVolumeClaim, Pod } from '../../../api/generated/types.ts'
 import { policyOfDefaults } from '../../../api/kinds/core/cluster/pod-security-labels.ts'
@@ -141,6 +140,12 @@ function securityFields(
     })
 }
 
+const namingFields = {
+  ServiceAccount: 'spec.serviceAccountName',
+  PriorityClass: 'spec.priorityClassName',
+  RuntimeClass: 'spec.runtimeClassName',
+}
+
 /** The list is empty if the refusal is about the whole object, such as one pod too many. */
 export function admissionFields(
   cluster: ClusterState,
@@ -181,7 +186,7 @@ export function admissionFields(
     case 'missing-object': {
       const hasOldName =
         refusal.kind === 'ServiceAccount' && pod?.written.spec?.serviceAccount && !pod.written.spec.serviceAccountName
-      return at(hasOldName ? 'spec.serviceAccount' : `spec.${lowerFirst(refusal.kind)}Name`, refusal)
+      return at(hasOldName ? 'spec.serviceAccount' : namingFields[refusal.kind], refusal)
     }
     default:
       return []

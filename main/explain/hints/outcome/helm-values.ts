@@ -6,9 +6,9 @@ import type { Chart } from '../../../cli/helm/chart/chart.ts'
 import { computeValues } from '../../../cli/helm/chart/coalesce.ts'
 import type { Rendering } from '../../../cli/helm/machine.ts'
 import { toJson } from '../../../cli/helm/values.ts'
-import { prose } from '../../../text/marked-text.ts'
+import { prose, withFullStop } from '../../../text/marked-text.ts'
 import { fieldAt, overlaps } from '../../objects/field-path.ts'
-import { code, didYouMean, listOf, only, state, syntax, withFullStop, type Advice } from '../base/advice.ts'
+import { code, didYouMean, listOf, only, state, syntax, type Advice } from '../base/advice.ts'
 import { firstOf } from '../base/first-of.ts'
 
 type Path = readonly string[]

@@ -1,5 +1,5 @@
 import type { ObservedWrite, WokenLoop } from '../../../../preload/contract/dashboards.ts'
-import { clauseOf, reasonFor, type ReconcileRecord } from '../../../api/client/reconcile-record.ts'
+import { clauseOf, hasValues, reasonFor, type ReconcileRecord } from '../../../api/client/reconcile-record.ts'
 import type { ObjectChange } from '../../../api/contracts/object-change.ts'
 import { objectKey } from '../../../api/machinery/component-record.ts'
 import type { Kernel } from '../../../kernel/kernel.ts'
@@ -121,7 +121,7 @@ export class ReconcileHistory {
     for (const write of writes) {
       const reason = reasonFor(running.record, write.kind, write.name)
       write.reason = reason && clauseOf(reason)
-      if (typeof reason === 'object') write.reasonValues = reason.values
+      if (hasValues(reason)) write.reasonValues = reason.values
     }
     if (!isDrawn(running.span)) return
     const facts = factsOf(running)

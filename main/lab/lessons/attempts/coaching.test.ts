@@ -17,23 +17,24 @@ test('the first failed line gets a problem that the step did not begin with', ()
   expect(reasons(['old', 'new'])).toEqual([undefined, undefined, undefined])
 })
 
-const dropped = (caller: string) => ({
+const dropped = (name: string, namespace?: string) => ({
   code: 'dropped',
   culprit: { field: 'spec.ingress' },
-  sentence: `No ingress rule of a NetworkPolicy lets ${caller} call \`api\` on port \`80/TCP\`.`,
+  caller: { name, namespace },
 })
+const refused = (name: string) => ({ code: 'write-refused', origin: { kind: 'Namespace', name } })
 
 test.each([
   ['Gateway edge names the Secret wiki. The certificate is in wiki-tls.', {}, false],
   ['Gateway edge names the Secret wiki. The certificate is in wiki-tls.', { code: 'write-refused' }, true],
-  ['Namespace shop has no label.', { code: 'write-refused', sentence: 'Namespace `shop` was not changed.' }, true],
-  ['Namespace shop has no label.', { code: 'write-refused', sentence: 'Namespace `logs` was not changed.' }, false],
+  ['Namespace shop has no label.', refused('shop'), true],
+  ['Namespace shop has no label.', refused('logs'), false],
   ['web.yaml is not valid YAML. Indent with spaces.', { code: 'write-refused' }, false],
   ['Your changes to web.yaml are not in the cluster yet. Apply it.', { code: 'write-refused' }, false],
   ['The Gateway does not serve the wiki yet. Describe it.', {}, true],
-  ['A request from frontend in shop times out.', dropped('`frontend` in namespace `shop`'), true],
-  ['A request from frontend in shop times out.', dropped('`frontend` in namespace `default`'), false],
-  ['A request from frontend in shop times out.', dropped('`batch`'), false],
+  ['A request from frontend in shop times out.', dropped('frontend', 'shop'), true],
+  ['A request from frontend in shop times out.', dropped('frontend', 'default'), false],
+  ['A request from frontend in shop times out.', dropped('batch'), false],
 ])('after "%s", the problem %j is added: %s', (found, fields, isAdded) => {
   const failed = { ...result, checks: [{ passed: false, text: 'a', found }] }
   const { checks } = withNewProblem(failed, [{ ...problem('new'), ...fields } as CheckFinding], new Set())

@@ -1,6 +1,7 @@
 import { isAbsolute } from 'node:path'
-import type { CheckFinding, CheckLine, CheckResult } from '../../../../preload/contract/lessons.ts'
-import { firstSentence, markedParts, unmarked, type Prose } from '../../../text/marked-text.ts'
+import type { CheckLine, CheckResult } from '../../../../preload/contract/lessons.ts'
+import type { CheckProblem } from '../../../cluster/console/run-command.ts'
+import { firstSentence } from '../../../text/marked-text.ts'
 import type { Lesson } from '../format/lesson.ts'
 import { withFinding } from '../runner/check-lines.ts'
 import { wasCutShort } from '../runner/runner.ts'
@@ -11,27 +12,26 @@ function hasOwnAdvice({ found = '' }: CheckLine): boolean {
   return first !== found && !/\b(?:yet|times out|is refused|fails|does not answer|no response)\b/.test(first)
 }
 
-/** Checks whether a line names the caller in a sentence such as "No rule lets `web` call `db`". */
-function namesCaller({ text, found = '' }: CheckLine, sentence: string): boolean {
+/** Checks whether the script's words name a failing call's caller. */
+function namesCaller({ text, found = '' }: CheckLine, { caller }: CheckProblem): boolean {
   const words = `${text} ${found}`.split(/[^\w-]+/)
-  const [caller = ''] = sentence.split(' call ')
-  return markedParts(caller).every(({ source, isCode }) => !isCode || words.includes(unmarked(source)))
+  return [caller?.name, caller?.namespace].every((name) => name === undefined || words.includes(name))
 }
 
-/** Checks whether a line and a sentence begin with different objects of one kind. */
-function isAboutAnother({ found = '' }: CheckLine, sentence: Prose): boolean {
-  const [kind, name] = unmarked(sentence).split(' ')
-  const [ownKind, ownName] = found.split(' ')
-  return kind === ownKind && name !== ownName
+/** Checks whether the script's words begin with another object of the problem's kind. */
+function isAboutAnother({ found = '' }: CheckLine, { origin }: CheckProblem): boolean {
+  const [kind, name] = found.split(' ')
+  return kind === origin?.kind && name !== origin?.name
 }
 
-function mayExplain({ code, culprit, sentence }: CheckFinding, line: CheckLine): boolean {
+function mayExplain(problem: CheckProblem, line: CheckLine): boolean {
+  const { code, culprit } = problem
   // The learner's correction may be what was refused, unless the file has a newer one that the API server has not seen.
   if (code === 'write-refused')
-    return !isAboutAnother(line, sentence) && !/is not valid YAML|are not in the cluster yet/.test(line.found ?? '')
+    return !isAboutAnother(line, problem) && !/is not valid YAML|are not in the cluster yet/.test(line.found ?? '')
   // A policy is meant to drop some calls, and the checks make those calls too.
   const isPlainDrop = code === 'dropped' && /^spec\.(?:in|e)gress$/.test(culprit?.field ?? '')
-  return !hasOwnAdvice(line) && (!isPlainDrop || namesCaller(line, sentence))
+  return !hasOwnAdvice(line) && (!isPlainDrop || namesCaller(line, problem))
 }
 
 /**
@@ -40,7 +40,7 @@ function mayExplain({ code, culprit, sentence }: CheckFinding, line: CheckLine):
  */
 export function withNewProblem(
   result: CheckResult,
-  problems: readonly CheckFinding[],
+  problems: readonly CheckProblem[],
   earlierIds: ReadonlySet<string>,
 ): CheckResult {
   const first = result.checks.find(({ passed }) => !passed)

@@ -79,13 +79,14 @@ export async function solutionOutlastsPods(runner: LessonRunner, lesson: Lesson)
 }
 
 export function brokenGuardFor({ text, found = '', marked }: ExamPoint): ExamPoint {
+  const observed = marked ?? literal(found)
   const sentence = `With new pods, “${text}” fails. ${found}`.trim()
   return {
     text: 'The answer holds once its pods are replaced',
     passed: false,
     guard: true,
     found: sentence.length > foundLengthMax ? `${sentence.slice(0, foundLengthMax - 1)}…` : sentence,
-    marked: prose`With new pods, “${literal(text)}” fails. ${marked ?? literal(found)}`.trim(),
+    marked: prose`With new pods, “${literal(text)}” fails.${observed && prose` ${observed}`}`,
   }
 }
 

@@ -1,6 +1,6 @@
 import type { CheckFinding, CheckLine, CheckResult } from '../../../../preload/contract/lessons.ts'
 import type { CommandResult } from '../../../cluster/console/run-command.ts'
-import { code, markedParts, unmarked } from '../../../text/marked-text.ts'
+import { code, joined, markedParts, unmarked, type Prose } from '../../../text/marked-text.ts'
 import { withoutToolError, withoutUnknownError } from './tool-errors.ts'
 
 export const foundLengthMax = 300
@@ -24,7 +24,7 @@ export function parseCheckOutput(
     const finding = Object.hasOwn(findings, about) ? findings[about] : undefined
     const said = not ? withoutToolError(oneLine(sentence)) : ''
     const found = shortened(unmarked(said))
-    const marked = shortened(withQuotesAsCode(withoutUnknownError(said)), markedLengthMax)
+    const marked = withQuotesAsCode(shortened(withoutUnknownError(said), markedLengthMax))
     const line: CheckLine = {
       passed: !not,
       text: text!,
@@ -47,12 +47,13 @@ export function withFinding(line: CheckLine, finding: CheckFinding): CheckLine {
   return { ...line, found, finding, ...(line.found && { observed: line.found }) }
 }
 
-/** Marks a quoted value as code. A value that has quotes of its own stays as it is. */
-function withQuotesAsCode(sentence: string): string {
-  const quoted = /(?<=^|[ (])"([^"]+)"(?=$|[ .,;:)])/g
-  return markedParts(sentence)
-    .map(({ source, isCode }) => (isCode ? source : source.replace(quoted, (_, value: string) => code(value))))
-    .join('')
+/** Reads a script's sentence, in which backticks and quotes both mark code. A value that has quotes of its own stays as it is. */
+function withQuotesAsCode(printed: string): Prose {
+  const quoted = /(?<=^|[ (])"([^"]+)"(?=$|[ .,;:)])/
+  const parts = markedParts(printed).flatMap(({ source, isCode }) =>
+    isCode ? source : source.split(quoted).map((part, index) => (index % 2 === 1 ? code(part) : part)),
+  )
+  return joined(parts, '')
 }
 
 /** For transcripts. */

@@ -20,9 +20,8 @@ const trialsMax = 8
 const clientIds = 1_000_000
 
 /** Names no pod or node, because it stands for every request with that cause. */
-export function textOf({ verb, reason, after, pod }: Failure): string {
-  const general = pod ? reason.replace(new RegExp(`(?<=^|(?:to|of|when) )${pod.name}`), 'a pod') : reason
-  return `${verb}: ${general}${after === undefined ? '' : `the client's node${after}`}`
+export function textOf({ verb, reason, generalReason = reason, after }: Failure): string {
+  return `${verb}: ${generalReason}${after === undefined ? '' : `the client's node${after}`}`
 }
 
 /** Sends `count` requests at a time until all of them succeed. Returns the clients, or else the last problem. */
@@ -41,7 +40,7 @@ export async function connect(
       route = routeOf(stage, target, behind[0]!, stream)
     } catch (error) {
       if (!(error instanceof BridgeError)) throw error
-      problem = error.message.replace(/\.$/, '')
+      problem = error.message
       continue
     }
     const { plan, clients } = route

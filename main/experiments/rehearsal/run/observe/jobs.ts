@@ -1,9 +1,10 @@
+import { asSentence } from '../../../../../preload/contract/letter-case.ts'
 import type { RehearsalObject } from '../../../../../preload/contract/rehearsal.ts'
 import type { Job, Pod } from '../../../../api/generated/types.ts'
 import { parseGroupVersion } from '../../../../api/machinery/object.ts'
 import { hooksOf, idOf, isWorkload, keyOfId } from '../../input/objects.ts'
 import type { Stage } from './stage.ts'
-import { sentence, Subject } from './subject.ts'
+import { Subject } from './subject.ts'
 
 /** A Job's placeholders succeed at once, so one that takes this long cannot start. */
 export const jobLimitMs = 60_000
@@ -12,7 +13,7 @@ export const jobLimitMs = 60_000
 export function recordUnfinished(stage: Stage, object: RehearsalObject): void {
   const id = idOf(object, stage.run.namespace)
   const { text } = new Subject(stage, { id, key: keyOfId(id), services: [], budgets: [] }).obstacle()
-  stage.unfinishedJobs.push({ ...id, reason: sentence(text) })
+  stage.unfinishedJobs.push({ ...id, reason: asSentence(text) })
 }
 
 /** Waits for the release's Jobs, other than its hooks. Call it last, so that it changes no measurement. */

@@ -1,3 +1,4 @@
+import { asSentence } from '../../../../../preload/contract/letter-case.ts'
 import type { ShownFinding } from '../../../../../preload/contract/finding.ts'
 import type { AppAssumptions, ObjectId } from '../../../../../preload/contract/rehearsal.ts'
 import type {
@@ -33,7 +34,7 @@ export type Live = KubeObject & {
 }
 
 interface Holdup {
-  /** It starts with a small letter, and has no last full stop. */
+  /** Whole sentences, but the first starts with a small letter, so that it can follow a colon. */
   readonly text: string
   readonly finding: ShownFinding | undefined
   readonly messages: string
@@ -176,11 +177,9 @@ export class Subject {
     const snapshot = labSnapshot(this.#stage.cluster)
     const found = findingsOf(snapshot).findingFor(snapshot.find({ ...this.id, group: this.kind.group }))
     const finding = found && shownFinding(found)
-    // Callers add a full stop, which must not follow a question.
-    const cause = finding?.cause.replace(/\. Did you mean ([^?]*\?)$/, ' (did you mean $1)')
     const scheduling = unscheduled && podCondition(unscheduled, 'PodScheduled')?.message
     return {
-      text: cause ? `${fact}. ${unmarked(cause).replace(/\.$/, '')}` : fact,
+      text: finding ? `${fact}. ${unmarked(finding.cause)}` : `${fact}.`,
       finding,
       messages: filterResults(scheduling ?? '') || (found?.evidence.map(({ text }) => text).join('\n') ?? ''),
       isUnschedulable: unscheduled !== undefined,
@@ -224,10 +223,8 @@ export async function whileProgressing(
 export async function expectSettled(stage: Stage, subject: Subject, action: 'rollout' | 'recovery'): Promise<void> {
   if ((await whileProgressing(stage, [subject], () => subject.isSettled())) || !subject.isActive) return
   const { text, messages, isUnschedulable } = subject.obstacle()
-  if (action === 'rollout') subject.report('rollout-stuck', 'The rollout never ends', sentence(text), messages)
+  if (action === 'rollout') subject.report('rollout-stuck', 'The rollout never ends', asSentence(text), messages)
   else if (isUnschedulable)
-    subject.report('unschedulable', 'A replacement pod cannot be scheduled', sentence(text), messages)
-  else subject.report('rollout-stuck', 'It never gets all its replicas back', sentence(text), messages)
+    subject.report('unschedulable', 'A replacement pod cannot be scheduled', asSentence(text), messages)
+  else subject.report('rollout-stuck', 'It never gets all its replicas back', asSentence(text), messages)
 }
-
-export const sentence = (clause: string): string => `${clause[0]!.toUpperCase()}${clause.slice(1).replace(/\.$/, '')}.`

@@ -1,3 +1,4 @@
+import { asSentence } from '../../../../../preload/contract/letter-case.ts'
 import { Run } from '../../../../cluster/live-traffic/run.ts'
 import type { Outcome } from '../../../../cluster/live-traffic/summary.ts'
 import { keyOfTarget, targetIdOf, targetName, type Coverage } from '../../input/coverage.ts'
@@ -5,7 +6,7 @@ import type { Losses } from '../../report/run-result.ts'
 import { connect, requestRate, textOf } from './connect.ts'
 import { hasReadyEndpoint, watchEndpoints, type Downtime } from './endpoints.ts'
 import type { Stage } from './stage.ts'
-import { sentence, whileProgressing, type Subject } from './subject.ts'
+import { whileProgressing, type Subject } from './subject.ts'
 
 const trialRequests = 6
 /** Enough to reach one broken pod among several. */
@@ -100,7 +101,7 @@ export class Traffic {
           result.problems.push({
             kind: 'lasting-outage',
             title: `${targetName(target)} still fails at the end`,
-            cause: sentence(problem),
+            cause: asSentence(problem),
             target: targetIdOf(target),
             atMs: result.firstLostAtMs ?? this.#stage.elapsedMs,
           })
@@ -147,7 +148,7 @@ export class Traffic {
     const connection = await connect(stage, target.requests, behind, { stream: ++this.#streams, count: trialRequests })
     if (typeof connection === 'string') {
       for (const { result } of behind)
-        result.notTested ??= `Requests to ${kind} ${name} fail before the scenario starts (${connection}).`
+        result.notTested ??= `Requests to ${kind} ${name} fail before the scenario starts. ${asSentence(connection)}`
       return undefined
     }
     for (const { result } of behind) result.targets.push(url)

@@ -1,9 +1,10 @@
+import { asSentence } from '../../../../../preload/contract/letter-case.ts'
 import type { Pod, PodDisruptionBudget } from '../../../../api/generated/types.ts'
 import { podKind } from '../../../../api/kinds/core/pod/pod.ts'
 import { isNotFound, StatusError } from '../../../../api/machinery/status-error.ts'
 import { groupsOf } from '../../input/workloads.ts'
 import type { Stage } from '../observe/stage.ts'
-import { expectSettled, sentence, whileProgressing, type Subject } from '../observe/subject.ts'
+import { expectSettled, whileProgressing, type Subject } from '../observe/subject.ts'
 import { cordon } from '../setup/infrastructure.ts'
 import { needsSecondNode, type Scenario } from './scenario.ts'
 
@@ -58,10 +59,7 @@ async function drainNode(stage: Stage, node: string, subjects: readonly Subject[
         return
       } catch (error) {
         if (isNotFound(error)) return
-        refusals.set(
-          subject,
-          `pod ${name} cannot be evicted from ${node}: ${(error as Error).message.replace(/\.$/, '')}`,
-        )
+        refusals.set(subject, `pod ${name} cannot be evicted from ${node}: ${(error as Error).message}`)
         if (!(error instanceof StatusError) || error.code !== 429) return
         await stage.sleep(retryMs)
       }
@@ -99,5 +97,5 @@ function explain(stage: Stage, subject: Subject, refusal: string): string {
       ? `PodDisruptionBudget ${name} cannot be computed: ${failure}`
       : `PodDisruptionBudget ${name} needs ${status?.desiredHealthy} healthy ${status?.desiredHealthy === 1 ? 'pod' : 'pods'}, and has ${status?.currentHealthy}`
   })
-  return [refusal, ...budgets, ...(subject.isSettled() ? [] : [subject.obstacle().text])].map(sentence).join(' ')
+  return [refusal, ...budgets, ...(subject.isSettled() ? [] : [subject.obstacle().text])].map(asSentence).join(' ')
 }

@@ -92,7 +92,7 @@ async function recover(stage: Stage, { name, nodes }: Domain, subjects: readonly
   await Promise.all(
     subjects.map(async (subject) => {
       if (await whileProgressing(stage, [subject], () => subject.isSettled())) return
-      subject.result.notTested ??= `It did not recover after ${name} came back: ${subject.obstacle().text}.`
+      subject.result.notTested ??= `It did not recover after ${name} came back: ${subject.obstacle().text}`
     }),
   )
   await stage.sleep(Math.max(stage.propagationMs, stage.listeningAt - stage.elapsedMs))

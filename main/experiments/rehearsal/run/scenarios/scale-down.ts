@@ -24,7 +24,7 @@ export const scaleDown: Scenario = {
         await scale(desired + 1)
         await stage.sleep()
         if (!(await whileProgressing(stage, [subject], () => subject.isSettled()))) {
-          subject.result.notTested ??= `It could not be scaled up first: ${subject.obstacle().text}.`
+          subject.result.notTested ??= `It could not be scaled up first: ${subject.obstacle().text}`
           return
         }
         await stage.sleep(Math.max(stage.propagationMs, subject.app.startupSeconds * 1000))

@@ -1,5 +1,6 @@
+import { asSentence } from '../../../../../preload/contract/letter-case.ts'
 import type { RehearsalObject } from '../../../../../preload/contract/rehearsal.ts'
-import { expectSettled, sentence, whileProgressing } from '../observe/subject.ts'
+import { expectSettled, whileProgressing } from '../observe/subject.ts'
 import { Installer } from '../setup/installer.ts'
 import type { Scenario } from './scenario.ts'
 
@@ -22,10 +23,10 @@ export function upgrade(objects: readonly RehearsalObject[], from: readonly Rehe
           await Promise.all(
             tested.map(async (subject) => {
               const refusal = installer.refused.get(subject.key)
-              if (refusal) subject.report('rollout-stuck', 'The API server refuses the upgrade', sentence(refusal))
+              if (refusal) subject.report('rollout-stuck', 'The API server refuses the upgrade', asSentence(refusal))
               else if (!added.includes(subject)) await expectSettled(stage, subject, 'rollout')
               else if (!(await whileProgressing(stage, [subject], () => subject.isSettled())))
-                subject.result.notTested ??= `It never became ready: ${subject.obstacle().text}.`
+                subject.result.notTested ??= `It never became ready: ${subject.obstacle().text}`
             }),
           )
         },
