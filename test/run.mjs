@@ -100,8 +100,11 @@ const cpuLaneNiceness = 4
 /** How many characters of a command's last output are kept, to say at the end what failed. */
 const keptOutput = 20_000
 
-/** For a build, a linter or the transcripts. Test files have limits of their own. */
-const commandLimitMs = 30 * 60_000
+/**
+ * Ends a build, a linter or the transcripts if they hang. Test files have limits of their own. Beside the real-time lane, the
+ * transcripts get less than half of the processor, and may need half an hour.
+ */
+const commandLimitMs = 50 * 60_000
 
 /** Runs a command, shows what it prints while it prints, and keeps the end of that. */
 function execute(command, suite, limitMs) {
@@ -232,15 +235,16 @@ const lines = await runInLanes(chosen, async (suite) => {
 lines.push(`${'total'.padEnd(12)} ${((Date.now() - runStarted) / 1000).toFixed(1)} s`)
 rmSync(reports, { recursive: true })
 if (fileResults.length > 0) console.log(`\n== slowest files (all are in ${relative(root, times)})\n${slowestFiles(fileResults, root).join('\n')}`)
-if (failures.length > 0) console.log(`\n== what failed\n${failures.join('\n')}`)
 for (const { name, assertionResults } of fileResults) {
   const skipped = assertionResults.filter(({ status }) => status !== 'passed' && status !== 'failed').length
   if (skipped > 0) leftToWorkflow.push(`${relative(root, name)}: ${skipped} of ${assertionResults.length} tests`)
 }
 if (leftToWorkflow.length > 0) console.log(`\n== skipped on this computer, and left to the hosted workflow\n${leftToWorkflow.join('\n')}`)
+if (plan.summary) console.log(`\n${plan.summary}`)
+// A log may keep only its end, so nothing long follows the failures.
+if (failures.length > 0) console.log(`\n== what failed\n${failures.join('\n')}`)
 console.log(`\n${lines.join('\n')}\n`)
 if (mode === 'quick' && !findBrowser()) console.log(`Skipped the window in a browser: ${noBrowser}.`)
-if (plan.summary) console.log(`${plan.summary}\n`)
 if (rememberedCount > 0) console.log(`${rememberedCount} of these passed in an earlier run on the same tree; --fresh runs them again.`)
 if (digest && treeDigest(root) !== digest) {
   rmSync(recordPath)

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 /** It holds one number, which whoever takes up an issue advances. */
 export const rotationFile = 'test/rotation.txt'
 
-export const shareCount = 32
+export const shareCount = 48
 
 /** @type {() => number} */
 export function readTurn() {
