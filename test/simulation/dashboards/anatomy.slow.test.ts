@@ -26,7 +26,7 @@ async function ok(line: string): Promise<string> {
 async function anatomy(line: string): Promise<CommandAnatomy> {
   await runOnMachine(lab, line, 'controlplane')
   const { history } = lab.cluster.observer
-  return anatomyOf(history, { commandId: history.commands.list()[0]?.id ?? '' })
+  return anatomyOf(history, { commandId: history.commands.list()[0]?.id ?? '' }, (text) => text)
 }
 
 const problems = ({ parts }: CommandAnatomy): string[] =>

@@ -13,7 +13,7 @@ import { maskedData } from '../../objects/secret-mask.ts'
 export function anatomyOf(
   history: History,
   { commandId, at = Infinity }: AnatomyQuery,
-  masked: TextMask = (text) => text,
+  masked: TextMask,
 ): CommandAnatomy {
   const command = history.commands.get(commandId)
   const { records, partial } = select(history, { type: 'command', id: commandId }, at)

@@ -8,7 +8,7 @@ import { statusLine } from '../../../kernel/http1.ts'
 import type { CallTrace } from '../../../kernel/network/call-trace.ts'
 import { hostPort } from '../../../kernel/network/connection.ts'
 import { endOf } from '../../../kernel/network/hop.ts'
-import { joined, unmarked, type Prose } from '../../../text/marked-text.ts'
+import { joined, prose, unmarked, type Prose } from '../../../text/marked-text.ts'
 import { counted } from '../../../text/number.ts'
 import { clockText } from '../../../text/time.ts'
 import type { Snapshot } from '../../diagnosis/snapshot.ts'
@@ -163,7 +163,7 @@ export function tellCall(
       main === difference?.decision
         ? ` This is the first hop that differs from the call that worked at ${clockText(earlier!.startedAt)}.`
         : ''
-    return { ...own, key, sentence: own.sentence + changed, steps }
+    return { ...own, key, sentence: prose`${own.sentence}${changed}`, steps }
   })
   const hasEnded = command.exitCode !== undefined && command.endedAt <= (query.at ?? Infinity)
   const isOtherFailure = hasEnded && command.failed && !paths.some((each) => each.call.hasFailed)

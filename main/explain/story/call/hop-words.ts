@@ -184,8 +184,8 @@ export function serviceWords(hop: ServiceHop, { hops }: Pick<CallTrace, 'hops'>,
       'selector',
     )
   }
-  const among = `${counted(choices, 'endpoint')}${localPolicy ? ' on this node' : ''}`
-  const picked = choices === 1 ? among.replace('1', 'its only') : `1 of ${among}`
+  const among = choices === 1 ? 'its only endpoint' : `1 of ${counted(choices, 'endpoint')}`
+  const picked = `${among}${localPolicy ? ' on this node' : ''}`
   const method = choices > 1 ? ` ${choiceText(hop)}` : ''
   const chose =
     affinity === 'kept'

@@ -171,9 +171,8 @@ export class Sequence {
     if (call.isForwarded) {
       const tunnel = this.#party({ type: 'rule', title: 'Port forward', detail: 'API server, kubelet' })
       const { party: chosen } = endOf(hops)!
-      const sentence =
-        prose`The port forward sends every connection to ${chosen ? markedParty(chosen) : 'one pod'}. ` +
-        'The kubelet connected to `localhost` inside that pod, so no Service rule or NetworkPolicy applied.'
+      const forwards = prose`The port forward sends every connection to ${chosen ? markedParty(chosen) : 'one pod'}.`
+      const sentence = prose`${forwards} The kubelet connected to ${code('localhost')} inside that pod, so no Service rule or NetworkPolicy applied.`
       this.#decide(call, move(tunnel, dialed), {
         type: 'forward',
         actor: 'kubelet',

@@ -153,7 +153,7 @@ function explainTool(
   line: LineScope,
   tree: CommandNode,
   words: readonly LineWord[],
-  input: readonly string[],
+  input: readonly Prose[],
 ): Explained {
   const argv = words.map(({ value }) => value)
   const reading = read(tree, argv)

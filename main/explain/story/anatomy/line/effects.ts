@@ -10,6 +10,12 @@ export const unknown = (text: Prose): LineEffect => ({ kind: 'unknown', text: pr
 export const unknownEffectOf = (name: string): LineEffect =>
   unknown(prose`Orrery cannot tell what ${code(name)} changes before it runs`)
 
+/** Writes a table's entry, in which `{}` stands for the objects. */
+export function filled(entry: string, objects: Prose): Prose {
+  const [before = '', after] = entry.split('{}')
+  return after === undefined ? entry : prose`${before}${objects}${after}`
+}
+
 const namedMax = 4
 
 /** Joins the first few items, and counts the rest. */

@@ -172,7 +172,7 @@ class LineWalk {
       this.remark = `The input is not finished. It ends at a line that has only ${node.delimiter.value}.`
   }
 
-  #command(node: Command, isCertain: boolean, piped: string[]): void {
+  #command(node: Command, isCertain: boolean, piped: Prose[]): void {
     const { names } = this.#line
     this.#position = node.pos
     const assignments = node.prefix.flatMap((each) => (each.type === 'Assignment' ? lineWord(each, names) : []))

@@ -1,7 +1,7 @@
 /** What the node's other commands would change. A command or a form that is not listed is unknown. */
 import type { LineEffect } from '../../../../../preload/contract/anatomy.ts'
 import { code } from '../../../../text/marked-text.ts'
-import { byName, changes, listed, reads, unknown, unknownEffectOf } from './effects.ts'
+import { byName, changes, filled, listed, reads, unknown, unknownEffectOf } from './effects.ts'
 import type { LineWord } from './words.ts'
 
 /** It applies if the pattern matches the command's words after its name. `{}` stands for the operands. */
@@ -90,5 +90,5 @@ export function programEffect(name: string, words: readonly LineWord[], operands
   // An unknown word could be the option that writes.
   if (effect === undefined || (effect === reads && words.some(({ isOpen }) => isOpen))) return unknownEffectOf(name)
   if (typeof effect !== 'string') return effect
-  return changes(effect.replace('{}', () => listed(operands.map(code)) || 'the files that you name'))
+  return changes(filled(effect, listed(operands.map(code)) || 'the files that you name'))
 }

@@ -3,7 +3,7 @@ import type { CommandPart, LineEffect } from '../../../../../preload/contract/an
 import { useOf, type Reading } from '../../../../api/machinery/flags/reading.ts'
 import { code, prose, type Prose } from '../../../../text/marked-text.ts'
 import { builtInKind } from '../arguments.ts'
-import { byName, changes, listed, reads, unknown, unknownEffectOf } from './effects.ts'
+import { byName, changes, filled, listed, reads, unknown, unknownEffectOf } from './effects.ts'
 
 const inContainer = unknown('Orrery cannot tell what the command in the container changes')
 
@@ -77,7 +77,7 @@ const effects: Readonly<Record<string, ReadonlyMap<string, string | LineEffect>>
 const objectLabels = ['TYPE', 'TYPE/NAME', 'NAME', 'POD', 'NODE', 'SERVICE_ACCOUNT_NAME']
 
 /** `input` names the objects of the here-document that the command reads, if they are known. */
-export function toolEffect(reading: Reading, parts: readonly CommandPart[], input: readonly string[]): LineEffect {
+export function toolEffect(reading: Reading, parts: readonly CommandPart[], input: readonly Prose[]): LineEffect {
   const { root, command, name, args } = reading
   const isOn = (flag: string): boolean => {
     const use = useOf(reading, flag)
@@ -96,8 +96,10 @@ export function toolEffect(reading: Reading, parts: readonly CommandPart[], inpu
   if (typeof effect !== 'string') return effect
   if (isOn('dry-run')) return { kind: 'reads', text: 'It is a dry run, so nothing is stored.' }
   if (root.name === 'kubectl' && (isOn('local') || isOn('list'))) return reads
-  const sentence = effect.replace('{}', () => objectsOf(reading, parts, input, isOn) + namespaceOf(reading, isOn))
-  return changes(isOn('prune') ? `${sentence}. It also deletes matching objects that are not among those` : sentence)
+  const sentence = filled(effect, prose`${objectsOf(reading, parts, input, isOn)}${namespaceOf(reading, isOn)}`)
+  return changes(
+    isOn('prune') ? prose`${sentence}. It also deletes matching objects that are not among those` : sentence,
+  )
 }
 
 function namespaceOf(reading: Reading, isOn: (flag: string) => boolean): Prose {
@@ -108,7 +110,7 @@ function namespaceOf(reading: Reading, isOn: (flag: string) => boolean): Prose {
 function objectsOf(
   reading: Reading,
   parts: readonly CommandPart[],
-  input: readonly string[],
+  input: readonly Prose[],
   isOn: (flag: string) => boolean,
 ): Prose {
   const files = reading.flags.flatMap(({ flag, value }) =>
@@ -123,7 +125,7 @@ function objectsOf(
   const kind = type === undefined ? undefined : builtInKind(type)
   if (names.length > 0) {
     const noun = type === undefined ? '' : prose`${kind?.kind ?? code(type)} `
-    return listed(names.map((each) => (each.includes('/') ? code(each) : noun + code(each))))
+    return listed(names.map((each) => (each.includes('/') ? code(each) : prose`${noun}${code(each)}`)))
   }
   const plural = kind?.plural ?? (type === undefined ? 'objects' : prose`objects of type ${code(type)}`)
   const selector = useOf(reading, 'selector')?.value ?? useOf(reading, 'field-selector')?.value
