@@ -30,7 +30,7 @@ export const numbered = (ports: Ports, pods: readonly Pod[]): Ports =>
   )
 
 /** One rule for all peers with the same ports. */
-export function joined(rules: readonly Rule[], field: 'from' | 'to'): object[] {
+export function mergedRules(rules: readonly Rule[], field: 'from' | 'to'): object[] {
   return [...groupBy(rules, ({ ports }) => [JSON.stringify(ports)]).values()].map((alike) => {
     const peers = anyOf(alike.map((rule) => rule.peers))
     return {

@@ -26,7 +26,7 @@ import {
   webhookServices,
 } from './policies-cluster.ts'
 import { clusterDnsRules, dnsServiceRule, ownDnsRules } from './policies-dns.ts'
-import { anyOf, joined, numbered, unique, type Peers, type Ports, type Rule } from './policies-rule.ts'
+import { anyOf, mergedRules, numbered, unique, type Peers, type Ports, type Rule } from './policies-rule.ts'
 import { selectorFor } from './policies-selector.ts'
 import { ingressClassOf, proxiesOf } from './proxies.ts'
 import { workloadsOf, type Workload } from './workloads.ts'
@@ -382,7 +382,7 @@ class Drafter {
     const both = ['Ingress', 'Egress']
     const [deny, ...allowing] = [
       policy('default-deny', { podSelector: {}, policyTypes: both }),
-      policy('dns', { podSelector: {}, policyTypes: ['Egress'], egress: joined(dns, 'to') }),
+      policy('dns', { podSelector: {}, policyTypes: ['Egress'], egress: mergedRules(dns, 'to') }),
     ]
     for (const workload of this.#byNamespace.get(namespace)?.toSorted((a, b) => (a.id < b.id ? -1 : 1)) ?? []) {
       const { ingress = [], egress = [] } = this.#rules.get(workload) ?? {}
@@ -393,8 +393,8 @@ class Drafter {
         policy(workload.name, {
           podSelector: this.#selectorOf(workload),
           policyTypes: both,
-          ...(ingress.length > 0 && { ingress: joined(ingress, 'from') }),
-          ...(egress.length > 0 && { egress: joined(egress, 'to') }),
+          ...(ingress.length > 0 && { ingress: mergedRules(ingress, 'from') }),
+          ...(egress.length > 0 && { egress: mergedRules(egress, 'to') }),
         }),
       )
     }
