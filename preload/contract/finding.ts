@@ -129,6 +129,8 @@ export interface Finding {
   readonly suspects?: readonly Suspect[] | undefined
   /** The value that the culprit's field needs, if the evidence leaves only one. */
   readonly wanted?: string | undefined
+  /** What the failure is about, if no suspect or call holds it, such as a probe's port and path. */
+  readonly values?: readonly string[] | undefined
   /** Set if only a symptom is known: what was checked and ruled out, a clause each. */
   readonly checked?: readonly Prose[] | undefined
   /** The suspect comes from the call's path. It may change while the fault lasts, so it is no part of the problem's ID. */

@@ -51,6 +51,6 @@ export function withFinding(card: Card, findingFor: Findings['findingFor'], snap
   const { finding, isOwn } = worst
   const hasFailed = !finding.warning && (isOwn || card.mark === 'failed')
   // The line or the card at fault has the reason, so a card that only suffers from it does not repeat it.
-  const trouble = card.trouble ?? (isOwn ? finding.reason.replaceAll('`', '') : undefined)
+  const trouble = card.trouble ?? (isOwn ? finding.reason : undefined)
   return { ...card, mark: hasFailed ? 'failed' : 'pending', trouble, finding }
 }

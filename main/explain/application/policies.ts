@@ -34,10 +34,10 @@ import { workloadsOf, type Workload } from './workloads.ts'
 export interface PolicyDraft {
   readonly namespaces: readonly string[]
   readonly policies: readonly NetworkPolicy[]
-  /** That the drawn calls may not be all. Like the notes, it has code in backticks. */
-  readonly warning: string
+  /** That the drawn calls may not be all. */
+  readonly warning: Prose
   /** What a policy cannot express, what it allows beyond the lines, and what the cluster's objects do not tell. */
-  readonly notes: readonly string[]
+  readonly notes: readonly Prose[]
 }
 
 type Direction = 'ingress' | 'egress'

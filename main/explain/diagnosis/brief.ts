@@ -58,14 +58,7 @@ export function effectOf(finding: Finding, problem?: Problem): Prose | undefined
   const member =
     problem.members.find(({ object, diagnosis }) => diagnosis.effect && !templatePathOf(object)) ??
     problem.members.find(({ diagnosis }) => diagnosis.blocksController)
-  if (member) {
-    const { kind, metadata } = member.object
-    // Away from its object, the sentence needs the name.
-    return member.diagnosis.effect!.replace(
-      new RegExp(`^The ${kind.replace(/\W/g, '.')} `, 'i'),
-      () => prose`${kind} ${code(metadata.name)} `,
-    )
-  }
+  if (member) return member.diagnosis.effect
   const victims = victimsOf(problem).filter(({ kind }) => kind !== 'ReplicaSet')
   const [first, ...others] = victims.filter(({ kind }) => kind !== 'Pod')
   if (!first) return victims.length > 0 ? `It affects ${counted(victims.length, 'pod')}.` : undefined

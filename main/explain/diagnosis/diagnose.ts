@@ -24,6 +24,7 @@ function isGoneIn(snapshot: Snapshot, { call, origin, isUnused, code }: Diagnosi
   return !left || (left.code === 'unexplained' && code !== 'unexplained') || (left.isUnused === true && !isUnused)
 }
 
+/** A history may repeat its finding's cause, so only findings with an equal cause can share one. */
 function historyKey({ origin, call, cause }: Diagnosis): Prose {
   const subject = origin.kind === 'Pod' ? workloadKey(origin.metadata) : keyOf(referenceTo(origin))
   return prose`${call?.id ?? subject} ${cause}`
@@ -42,7 +43,7 @@ export interface Diagnoser {
 /** The returned function caches its results, so create a new one when the snapshot changes. */
 export function createDiagnoser(snapshot: Snapshot): Diagnoser {
   const engine = createEngine(snapshot)
-  const pasts = new Map<string, FindingHistory>()
+  const pasts = new Map<Prose, FindingHistory>()
   let revisions: readonly Revision[] | undefined
   const allRevisions = (): readonly Revision[] => (revisions ??= revisionsOf(snapshot.sources.writes(), snapshot))
   const mask = lazy(() => maskOf(snapshot))

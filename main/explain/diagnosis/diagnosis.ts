@@ -14,7 +14,7 @@ export type { Evidence, Finding, LogSource, NextStep }
 export interface Diagnosis extends Finding {
   /** The object on which the cause was found. The culprit is the first suspect, if there is one. */
   readonly origin: ApiObject
-  /** The effect on the diagnosed object, when that object is not the origin. */
+  /** The effect on the diagnosed object, when that object is not the origin. Problems shows it away from that object. */
   readonly effect?: Prose | undefined
   /** The effect is that a workload's controller cannot go on, which says more than a count of its replicas. */
   readonly blocksController?: boolean | undefined

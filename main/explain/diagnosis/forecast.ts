@@ -71,8 +71,8 @@ export class CallForecast {
   drop(call: PlannedCall): Forecast | undefined {
     if (!this.hasPolicies) return undefined
     const { pod, who, server, dialed, port, protocol } = call
-    const key = prose`${who} ${server?.metadata.namespace}/${server?.metadata.name} ${dialed} ${port}/${protocol}`
-    return drops(pod, [...this.#policyInputs, server], () => this.#judgeDrop(call), key)
+    const key = `${server?.metadata.namespace}/${server?.metadata.name} ${dialed} ${port}/${protocol}`
+    return drops(pod, [...this.#policyInputs, server, who], () => this.#judgeDrop(call), key)
   }
 
   /** For a client that is not known, only a policy that drops every client counts. */

@@ -7,6 +7,7 @@ import { containersOf } from './pod-settings.ts'
 import { variablesOf } from './rules/container-inputs.ts'
 import type { Snapshot, Stored } from './snapshot.ts'
 import { logStep } from './wording.ts'
+import { valuesOf } from './failure-terms.ts'
 
 /** The findings about where and how a program answers. */
 const ofServing: readonly string[] = ['probe', 'wrong-port', 'refused', 'error-answer', 'tls']
@@ -50,7 +51,7 @@ export function withImitationGap<T extends Diagnosis>(diagnosis: T, snapshot: Sn
   const { code, cause } = diagnosis
   const pod = ofServing.includes(code) ? serverOf(diagnosis, snapshot) : undefined
   if (!pod) return diagnosis
-  const mentioned: readonly string[] = cause.match(/\/[\w/-]+|\d+/g) ?? []
+  const mentioned = valuesOf(diagnosis).flatMap((value) => value.match(/\/[\w/-]+|\d+/g) ?? [])
   const mayExplain = (record: PodAssumption): boolean => {
     const name = /^the (?:option|variable) (\S+) of /.exec(record.detail)?.[1]
     if (!name) return false

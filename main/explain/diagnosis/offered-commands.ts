@@ -18,7 +18,7 @@ export interface OfferedCommand {
   readonly source?: ShellCommand
 }
 
-const unmasked: TextMask = (text) => text
+const unmasked = (line: string): string => line
 
 const linesMax = 2_000
 /** Each pass offers the same commands again. */

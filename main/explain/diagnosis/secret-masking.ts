@@ -1,7 +1,7 @@
 /** Rules do not quote Secrets, but a log line, an error or a host name can repeat a value from one. */
 import type { Change } from '../../../preload/contract/finding.ts'
 import { maskCredentials } from '../../api/machinery/masking/credentials.ts'
-import type { TextMask } from '../../api/machinery/masking/text-mask.ts'
+import { asTextMask, type TextMask } from '../../api/machinery/masking/text-mask.ts'
 import { ValueIndex } from '../../api/machinery/masking/value-index.ts'
 import { memoize } from '../../api/machinery/memoize.ts'
 import type { Prose } from '../../text/marked-text.ts'
@@ -22,7 +22,9 @@ const rememberedLengthMax = 1_000
 
 /** It depends on no object, and each pass has most texts of the one before. */
 const remembered = memoize(maskCredentials, maskedTextsMax)
-const withoutCredentials: TextMask = (text) => (text.length > rememberedLengthMax ? maskCredentials : remembered)(text)
+const withoutCredentials = asTextMask((text) =>
+  (text.length > rememberedLengthMax ? maskCredentials : remembered)(text),
+)
 
 /** A pod keeps a value after its Secret has changed, so earlier values count too. */
 export function maskOf(snapshot: Snapshot): TextMask {
@@ -34,7 +36,7 @@ export function maskOf(snapshot: Snapshot): TextMask {
   const plain = new ValueIndex([...new Set(snapshot.list('Pod').flatMap(credentialsOf))])
   const withoutValues = valueMask([...snapshot.list('Secret'), ...earlier], named, [plain])
   // A workload, its pods and its Service repeat most texts of their finding.
-  return memoize((text) => withoutCredentials(withoutValues(text)), maskedTextsMax)
+  return asTextMask(memoize((text: string) => withoutCredentials(withoutValues(text)), maskedTextsMax))
 }
 
 function withOfferableUndo(change: Change, snapshot: Snapshot, masked: TextMask): Change {

@@ -11,7 +11,7 @@ import {
   type Pairing,
 } from '../../api/machinery/object-changes.ts'
 import { proseList } from '../../api/machinery/prose-list.ts'
-import { code, joined, prose, type Prose } from '../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../text/marked-text.ts'
 import { leavesOf, overlaps, pathText, type FieldPath } from './field-path.ts'
 
 /** A longer value is left out and never cut, so that no part of a secret escapes its mask. */
@@ -171,22 +171,25 @@ function markedField({ noun, name, isQuoted }: Field): Prose {
 }
 
 /** The verb and the rest: `change`, `the image from a to b`. */
-function changeText({ path, before, after }: FieldDifference, kind: string): readonly [verb: Prose, rest: Prose] {
+function changeText({ path, before, after }: FieldDifference, kind: string): { verb: string; rest: Prose } {
   const field = fieldOf(path)
   const name = markedField(field)
-  if (after === undefined) return ['remove', name]
+  if (after === undefined) return { verb: 'remove', rest: name }
   const [old, next] = [before, after].map((value) => {
     const text = shownValue(value, path, field, kind)
     return text === undefined || typeof value === 'number' ? text : code(text)
   })
-  if (before === undefined) return next === undefined ? ['add', name] : ['set', prose`${name} to ${next}`]
-  if (next === undefined) return ['change', name]
-  return ['change', prose`${name}${old === undefined ? '' : prose` from ${old}`} to ${next}`]
+  if (before === undefined)
+    return next === undefined ? { verb: 'add', rest: name } : { verb: 'set', rest: prose`${name} to ${next}` }
+  if (next === undefined) return { verb: 'change', rest: name }
+  return { verb: 'change', rest: prose`${name}${old === undefined ? '' : prose` from ${old}`} to ${next}` }
 }
 
 /** Words changes as marked text: "change the image from `a` to `b` and set the label `c` to `d`". */
 export function changesText(changes: readonly FieldDifference[], kind: string, isThirdPerson = false): Prose {
-  const phrases = changes.map((change) => joined(changeText(change, kind), isThirdPerson ? 's ' : ' '))
+  const phrases = changes
+    .map((change) => changeText(change, kind))
+    .map(({ verb, rest }) => prose`${verb}${isThirdPerson ? 's' : ''} ${rest}`)
   const all = [...new Set(phrases)]
   const rest = all.length - changesShown
   return rest > 0
@@ -218,7 +221,7 @@ export function updateText(
   if (verbs) return prose`${first.after ? verbs.on : verbs.off}${isThirdPerson ? 's' : ''} ${object}`
   const isTemplate = changes.every(({ path }) => path.includes('template'))
   const isMark = !isTemplate && changes.every(({ path }) => /^(labels|annotations|taints)$/.test(String(path.at(-2))))
-  const [verb, ...others] = new Set(changes.map((change) => changeText(change, kind)[0]))
+  const [verb, ...others] = new Set(changes.map((change) => changeText(change, kind).verb))
   const own = others.length === 0 ? { add: 'to', remove: 'from' }[verb!] : undefined
   const place = `${own ?? (isMark ? 'on' : 'in')}${isTemplate ? ' the pod template of' : ''}`
   return prose`${changesText(changes, kind, isThirdPerson)} ${place} ${object}`

@@ -4,7 +4,7 @@ import { decodeBase64Text, isBase64 } from '../../api/machinery/codec/base64.ts'
 import { isObject } from '../../api/machinery/json-value.ts'
 import { isCredential, looksRandom } from '../../api/machinery/masking/credential-names.ts'
 import { credentialsIn, maskCredentials, maskCredentialWords } from '../../api/machinery/masking/credentials.ts'
-import { textMask, type TextMask } from '../../api/machinery/masking/text-mask.ts'
+import { asTextMask, textMask, type TextMask } from '../../api/machinery/masking/text-mask.ts'
 import { ValueIndex } from '../../api/machinery/masking/value-index.ts'
 import { containersOf } from '../../api/machinery/pod.ts'
 import type { Pod, Secret } from '../../api/generated/types.ts'
@@ -95,7 +95,7 @@ export function valueMask(
 /** The mask of every view, shared file and answer to an assistant: known values, and what looks like a credential. */
 export function secretMask(...known: Parameters<typeof valueMask>): TextMask {
   const masked = valueMask(...known)
-  return (text) => maskCredentials(masked(text))
+  return asTextMask((text) => maskCredentials(masked(text)))
 }
 
 /** Code reads these. They hold names and fixed words, except where a text with spaces shares a field's name. */

@@ -1,3 +1,4 @@
+import type { Prose } from '../../../main/text/marked-text.ts'
 import type { ObservedReconcile, RequestDetail } from '../dashboards.ts'
 import type { CloudAction } from './cloud.ts'
 import type { ComponentDecision, Handover } from './decisions.ts'
@@ -46,7 +47,16 @@ export interface RecordFacts {
   load: { readonly callsPerSecond: number }
 
   /** Work that only the story tells, such as a step of an image build. */
-  span: { readonly name: string; readonly attributes: Readonly<Record<string, string | number | boolean>> }
+  span: {
+    readonly name: string
+    readonly attributes: Readonly<Record<string, string | number | boolean>>
+    /** For what happens to a machine: what that does at once, what goes on, and a heading. */
+    readonly words?: {
+      readonly sentence: Prose
+      readonly effect?: Prose | undefined
+      readonly result?: Prose | undefined
+    }
+  }
 }
 
 export type RecordKind = keyof RecordFacts

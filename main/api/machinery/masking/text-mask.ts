@@ -9,6 +9,12 @@ export const mask = '••••••'
 /** Returns the same text if it has no secret value. */
 export type TextMask = <T extends Prose>(text: T) => SameText<T>
 
+/** Lets a mask of plain text take sentences too. It must leave their marks alone. */
+export const asTextMask =
+  (masked: (text: string) => string): TextMask =>
+  (words) =>
+    masked(withMarks(words))
+
 interface PublicNames {
   readonly joined: string
   readonly words: ReadonlySet<string>

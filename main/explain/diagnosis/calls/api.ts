@@ -1,4 +1,5 @@
 import type { ApiFailure } from '../../../../preload/contract/evidence.ts'
+import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import { isNear, nearestName } from '../../../api/machinery/nearest-name.ts'
 import { prose } from '../../../text/marked-text.ts'
 import { causedByComponent } from '../component-cause.ts'
@@ -20,7 +21,7 @@ export function explainApiFailure(call: JudgedCall<ApiFailure>): RuleResult {
     const empty = explainEmptyValue(
       { ...call, pod },
       reason,
-      prose`${who} calls the API path ${code(request.path)}, in which a name is empty.`,
+      prose`${capitalized(who)} calls the API path ${code(request.path)}, in which a name is empty.`,
     )
     if (empty.suspects) return empty
   }
@@ -39,7 +40,7 @@ export function explainApiFailure(call: JudgedCall<ApiFailure>): RuleResult {
     code: 'unauthenticated',
     reason: user ? 'Anonymous' : 'Unauthorized',
     cause: user
-      ? prose`${who} calls the API server without a token.`
+      ? prose`${capitalized(who)} calls the API server without a token.`
       : prose`The API server does not accept the token of ${who}.`,
     evidence: evidence('spec.serviceAccountName', account),
     next: logStep(pod, "Read the error in the pod's log"),
@@ -85,7 +86,7 @@ function missingObject(call: JudgedCall<ApiFailure>): RuleResult {
   return {
     code: 'missing-reference',
     reason: 'NotFound',
-    cause: prose`${who} asks the API server for ${wanted}, which does not exist.${didYouMean(near)}`,
+    cause: prose`${capitalized(who)} asks the API server for ${wanted}, which does not exist.${didYouMean(near)}`,
     suspects: setting && [setting],
     evidence: evidence('Request', `GET ${failure.request.path}`),
     next: setting

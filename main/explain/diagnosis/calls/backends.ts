@@ -1,6 +1,6 @@
 /** A call through a Service that fails on some of its pods, and works on others. */
 import type { Suspect } from '../../../../preload/contract/finding.ts'
-import { prose, type Prose } from '../../../text/marked-text.ts'
+import { prose, unmarked, type Prose } from '../../../text/marked-text.ts'
 import { referenceTo, sameReference, type ApiObject } from '../../objects/object.ts'
 import {
   code,
@@ -61,7 +61,7 @@ export function withWorkingBackends(call: JudgedCall, own: RuleResult): RuleResu
   return {
     ...sharedLabel(service, target, stranger, effect, snapshot),
     path: [service, ...(own.path ?? [])],
-    evidence: [...evidence(`On ${target.metadata.name}`, own.cause.replaceAll('`', '')), ...own.evidence],
+    evidence: [...evidence(`On ${target.metadata.name}`, unmarked(own.cause)), ...own.evidence],
   }
 }
 
@@ -85,9 +85,7 @@ export function sharedLabel(
     code: 'conflict',
     reason: 'Shared label',
     isConflict: true,
-    cause:
-      prose`${titleOf(service)} selects the pods of both ${titleOf(working)} and ${titleOf(workload)}, because they all have ${code(labelText(selector))}. ` +
-      effect,
+    cause: prose`${titleOf(service)} selects the pods of both ${titleOf(working)} and ${titleOf(workload)}, because they all have ${code(labelText(selector))}. ${effect}`,
     suspects: [...labels, fieldOf(service, 'spec.selector')],
     path: [service],
     evidence: [],

@@ -1,4 +1,5 @@
 import type { Caller, CallFailure, FailingCall } from '../../../../preload/contract/evidence.ts'
+import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import { isSystemNamespace } from '../../../api/machinery/system-namespace.ts'
 import { workloadKey } from '../../../api/machinery/workloads.ts'
 import { groupBy } from '../../objects/group-by.ts'
@@ -83,8 +84,8 @@ export function explainCall(failing: FailingCall, context: Context): Diagnosis |
   const found: Diagnosis = {
     ...rest,
     origin,
-    ...(!isInherited && 'dialed' in failure && { cause: result.cause + detourText(call, failure) }),
-    effect: prose`${isSession ? 'A command in ' : ''}${effect()}${share ? ` in ${share.failed} of its last ${share.total} attempts` : ''}.`,
+    ...(!isInherited && 'dialed' in failure && { cause: prose`${result.cause}${detourText(call, failure)}` }),
+    effect: prose`${isSession ? prose`A command in ${effect()}` : capitalized(effect())}${share ? ` in ${share.failed} of its last ${share.total} attempts` : ''}.`,
     evidence: [...result.evidence, ...evidence(`Calls from ${from}${isSession ? ', by kubectl exec' : ''}`, attempts)],
     // A command that the user tried may have a typo, and does not show that the application is broken.
     warning: result.warning === true || (isCommand(caller) && !isInherited && !failsAnyCaller),
@@ -99,7 +100,10 @@ function namesOf(caller: Caller, pod: Stored<'Pod'> | undefined, snapshot: Snaps
   if (caller.type === 'traffic') return { who: trafficName, from: trafficName }
   if (caller.type === 'machine') {
     const program = caller.program ? prose`${code(caller.program)} on ` : ''
-    return { who: caller.node ? program + code(caller.node) : computerName, from: caller.node ?? computerName }
+    return {
+      who: caller.node ? prose`${program}${code(caller.node)}` : computerName,
+      from: caller.node ?? computerName,
+    }
   }
   if (caller.type === 'client') return { who: code(caller.program || caller.user), from: caller.user }
   return { who: nameOf(pod!, snapshot), from: [caller.pod.name, caller.container].filter(Boolean).join('/') }

@@ -1,10 +1,20 @@
 import { hasSelector } from '../../../api/kinds/discovery/service-endpoints.ts'
 import type { ConnectionFailure } from '../../../../preload/contract/evidence.ts'
+import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import { isInternetAddress } from '../../../api/machinery/internet.ts'
 import { splitKey } from '../../../api/machinery/object.ts'
 import { buildCommand } from '../../../text/build-command.ts'
 import { prose, type Prose } from '../../../text/marked-text.ts'
-import { causedBy, code, evidence, kubectl, listStep, type NextStep, type RuleResult } from '../diagnosis.ts'
+import {
+  causedBy,
+  code,
+  evidence,
+  kubectl,
+  listStep,
+  type Diagnosis,
+  type NextStep,
+  type RuleResult,
+} from '../diagnosis.ts'
 import { causedByComponent } from '../component-cause.ts'
 import { servicePortGap } from '../judges/connection.ts'
 import { listenerPortOf } from '../judges/gateway-service.ts'
@@ -116,7 +126,7 @@ function refusedByService({ failure, pod, who }: Connection, service: Service): 
 
 export function missingPortText(service: Service, port: number, protocol: string, who: Prose): Prose {
   const has = (service.spec?.ports ?? []).map((each) => `${each.port}/${each.protocol ?? 'TCP'}`).join(', ')
-  return prose`${who} calls port ${code(`${port}/${protocol}`)} of ${titleOf(service)}, but the Service has only ${code(has)}.`
+  return prose`${capitalized(who)} calls port ${code(`${port}/${protocol}`)} of ${titleOf(service)}, but the Service has only ${code(has)}.`
 }
 
 /** Explains a cluster IP that no rule of kube-proxy translated. */
@@ -144,7 +154,7 @@ function noRule(call: Connection, service: Service): RuleResult {
     return explainEmptyValue(
       call,
       'No such port',
-      prose`${who} calls ${titleOf(service)} on port ${code(0)}, which suggests that its port setting is empty.`,
+      prose`${capitalized(who)} calls ${titleOf(service)} on port ${code(0)}, which suggests that its port setting is empty.`,
     )
   const isProtocol = gap.field === 'protocol'
   const listener = isProtocol ? undefined : listenerPortOf(service, ports[gap.index]?.port, snapshot)
@@ -199,8 +209,8 @@ function noServer(call: Connection, service: Service | undefined): RuleResult {
     code: isFree ? 'wrong-address' : 'refused',
     reason: isFree ? 'No such address' : 'Connection refused',
     cause: isFree
-      ? prose`${who} calls ${code(`${address}:${port}`)}, but no pod, Service or node has that address.${stale}`
-      : prose`${who} calls ${code(`${address}:${port}`)}, but nothing listens there.${unused}`,
+      ? prose`${capitalized(who)} calls ${code(`${address}:${port}`)}, but no pod, Service or node has that address.${stale}`
+      : prose`${capitalized(who)} calls ${code(`${address}:${port}`)}, but nothing listens there.${unused}`,
     suspects: setting && [setting],
     evidence: [],
     next: setting
@@ -243,48 +253,45 @@ function blocked({ failure, pod, who, caller }: Connection, target: Stored<'Pod'
   if (isInternetAddress(address) || (caller.type === 'machine' && !caller.node)) return undefined
   const node = pod.spec?.nodeName ?? ''
   const to = target ? prose`node ${code(target.spec?.nodeName)}` : code(address)
-  const onNode = (line: string, purpose: string): { purpose: string; command: string } => ({
+  const onNode = (purpose: string, line: string, ...words: string[]): NextStep => ({
     purpose,
-    command: buildCommand(line, [], {}, { node }),
+    command: buildCommand(line, words, {}, { node }),
   })
-  const ping = (repair: string): NextStep => ({
-    purpose: `${repair}. Then test the connection`,
-    command: buildCommand('ping -c 1 -W 2', [address], {}, { node }),
-  })
-  const findings = {
-    partition: [
-      'partition',
-      'Partition',
-      prose`A network partition separates node ${code(node)} from ${to}`,
-      ping('Heal the partition'),
-    ],
-    down: [
-      'powered-off',
-      'Node down',
-      prose`${target ? prose`Node ${code(target.spec?.nodeName)}` : prose`The machine at ${to}`} is powered off`,
-      ping('Power the machine on'),
-    ],
-    'no-route': [
-      'no-route',
-      'No route',
-      prose`A route between node ${code(node)} and ${to} is missing in at least one direction`,
-      onNode('ip route', "List the node's routes"),
-    ],
-  } as const
-  const [cause, reason, what, next] = Object.hasOwn(findings, failure.obstacle.type)
-    ? findings[failure.obstacle.type as keyof typeof findings]
-    : [
-        'dropped' as const,
-        'Filtered',
-        prose`A firewall rule between node ${code(node)} and ${to} blocks the packets`,
-        onNode('iptables -S', "List the node's firewall rules"),
-      ]
-  return {
-    code: cause,
-    reason,
-    failsAnyCaller: cause !== 'dropped',
-    cause: prose`${what}, so ${who} cannot connect.`,
+  const ping = (repair: string): NextStep => onNode(`${repair}. Then test the connection`, 'ping -c 1 -W 2', address)
+  const stoppedBy = (obstacle: Prose): Pick<Diagnosis, 'cause' | 'evidence' | 'failsAnyCaller'> => ({
+    cause: prose`${obstacle}, so ${who} cannot connect.`,
     evidence: evidence('Destination', `${address}:${port}`),
-    next,
+    failsAnyCaller: true,
+  })
+  switch (failure.obstacle.type) {
+    case 'partition':
+      return {
+        ...stoppedBy(prose`A network partition separates node ${code(node)} from ${to}`),
+        code: 'partition',
+        reason: 'Partition',
+        next: ping('Heal the partition'),
+      }
+    case 'down':
+      return {
+        ...stoppedBy(prose`${target ? capitalized(to) : prose`The machine at ${to}`} is powered off`),
+        code: 'powered-off',
+        reason: 'Node down',
+        next: ping('Power the machine on'),
+      }
+    case 'no-route':
+      return {
+        ...stoppedBy(prose`A route between node ${code(node)} and ${to} is missing in at least one direction`),
+        code: 'no-route',
+        reason: 'No route',
+        next: onNode("List the node's routes", 'ip route'),
+      }
+    default:
+      return {
+        ...stoppedBy(prose`A firewall rule between node ${code(node)} and ${to} blocks the packets`),
+        code: 'dropped',
+        reason: 'Filtered',
+        failsAnyCaller: false,
+        next: onNode("List the node's firewall rules", 'iptables -S'),
+      }
   }
 }

@@ -1,5 +1,6 @@
 /** Explains the steps that a connection skipped: a Service's port mapping, DNS, or the Service's choice of a pod. */
 import type { ConnectionFailure, HttpFailure } from '../../../../preload/contract/evidence.ts'
+import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import { joined, prose, type Prose } from '../../../text/marked-text.ts'
 import { code, evidence, kubectl, type RuleResult } from '../diagnosis.ts'
 import { listenerGap, listenerText } from '../judges/connection.ts'
@@ -51,9 +52,7 @@ export function unmappedPort(call: Connection, target: Stored<'Pod'>): RuleResul
     origin: service,
     code: 'wrong-port',
     reason: 'Wrong port',
-    cause:
-      prose`${titleOf(service)} is headless, so its port ${code(port)} is not translated to its target port ${code(targetPort)}. ` +
-      prose`${who} calls port ${code(port)} of a pod directly, but ${nameOf(target, snapshot)} listens on ${code(gap.ports.join(', '))}.`,
+    cause: prose`${titleOf(service)} is headless, so its port ${code(port)} is not translated to its target port ${code(targetPort)}. ${capitalized(who)} calls port ${code(port)} of a pod directly, but ${nameOf(target, snapshot)} listens on ${code(gap.ports.join(', '))}.`,
     suspects: present(setting, fieldOf(service, 'spec.clusterIP')),
     path: [service],
     evidence: evidence('DNS answer', dialed.address),
@@ -71,9 +70,7 @@ export function refusedForward({ failure }: Connection, target: Stored<'Pod'>): 
     origin: target,
     code: ({ 'other-ports': 'wrong-port', 'other-address': 'wrong-address', 'no-ports': 'refused' } as const)[gap.type],
     reason: 'Port forward refused',
-    cause:
-      prose`The port forward goes to ${listenerText(gap, pod, destination.port, code)}. ` +
-      'A port forward always goes to a single pod, even if you name a Service or a Deployment.',
+    cause: prose`The port forward goes to ${listenerText(gap, pod, destination.port, code)}. A port forward always goes to a single pod, even if you name a Service or a Deployment.`,
     evidence: [],
     next: kubectl('describe', target, "Compare the forwarded port with the pod's ports"),
   }

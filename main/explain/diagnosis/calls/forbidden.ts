@@ -1,5 +1,6 @@
 import type { ApiFailure } from '../../../../preload/contract/evidence.ts'
 import type { Suspect } from '../../../../preload/contract/finding.ts'
+import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import { Grants, type Grant } from '../../../api/kinds/rbac/grants.ts'
 import { nearestRule, subjectOf, subjectText } from '../../../api/kinds/rbac/nearest-rule.ts'
 import { ruleAllows } from '../../../api/kinds/rbac/rule-match.ts'
@@ -133,7 +134,7 @@ export function explainForbidden(call: JudgedCall<ApiFailure>, user: Identity): 
     const kind = unbound.kind.toLowerCase()
     const target = { ...referenceTo(unbound), kind: `${unbound.kind}Binding` }
     const existing = snapshot.find(target)
-    const cause = prose`${refused}. ${titleOf(unbound)} would allow it, but no binding grants that role.`
+    const cause = prose`${capitalized(refused)}. ${titleOf(unbound)} would allow it, but no binding grants that role.`
     const result = finding(
       unbound,
       cause,
@@ -156,7 +157,12 @@ export function explainForbidden(call: JudgedCall<ApiFailure>, user: Identity): 
       nearest.edit.path[0] === 'metadata'
         ? "Change the binding's namespace to the namespace of the request"
         : 'If the request should be allowed, change this field to cover it'
-    return finding(edited, prose`${refused}. ${nearest.sentence}`, [fieldOf(edited, nearest.edit.path)], purpose)
+    return finding(
+      edited,
+      prose`${capitalized(refused)}. ${nearest.sentence}`,
+      [fieldOf(edited, nearest.edit.path)],
+      purpose,
+    )
   }
   const other = pod && granting.find(({ metadata }) => metadata.namespace === pod.metadata.namespace)
   if (other) {
@@ -164,7 +170,7 @@ export function explainForbidden(call: JudgedCall<ApiFailure>, user: Identity): 
       podField(pod, 'spec.serviceAccountName', snapshot),
       fieldOf(other, 'subjects', other.subjects?.map(({ name }) => name).join(', ')),
     ]
-    const cause = prose`${who} runs as ServiceAccount ${code(subject.name)}, which is not allowed to ${action}. ${titleOf(other)} grants that permission only to other subjects.`
+    const cause = prose`${capitalized(who)} runs as ServiceAccount ${code(subject.name)}, which is not allowed to ${action}. ${titleOf(other)} grants that permission only to other subjects.`
     return finding(
       other,
       cause,
@@ -179,14 +185,19 @@ export function explainForbidden(call: JudgedCall<ApiFailure>, user: Identity): 
   if (home)
     return finding(
       home,
-      prose`${refused}, because ${titleOf(home)} has no rule for that request.`,
+      prose`${capitalized(refused)}, because ${titleOf(home)} has no rule for that request.`,
       [{ target: referenceTo(home), field: 'rules' }],
       'If the request should be allowed, add a rule for it to the role',
     )
   const origin = account ?? pod ?? snapshot.get('Namespace', 'kube-system')
   return (
     origin && {
-      ...finding(origin, prose`${refused}. No role that is bound to ${subjectTitle} allows that request.`, [], ''),
+      ...finding(
+        origin,
+        prose`${capitalized(refused)}. No role that is bound to ${subjectTitle} allows that request.`,
+        [],
+        '',
+      ),
       next: {
         purpose: 'List its current permissions. Then bind a role that adds the missing one',
         command: buildCommand('kubectl auth can-i --list', [], { '--as=': user.name, '-n': request.namespace }),

@@ -1,5 +1,6 @@
 /** Requests that end in their TLS handshake. */
 import type { HttpFailure } from '../../../../preload/contract/evidence.ts'
+import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import { prose, type Prose } from '../../../text/marked-text.ts'
 import { code, type Diagnosis, type RuleResult } from '../diagnosis.ts'
 import { objectsOn } from '../judges/path.ts'
@@ -25,14 +26,14 @@ export function explainHandshake(
   const { source, reason } = (isDefault && handshake.route) || {}
   const ingress = source?.kind === 'Ingress' ? routeNamed(source, snapshot) : undefined
   const error = handshake ? prose`: ${code(handshake.error)}` : ''
-  let cause: Prose = prose`${who} does not trust the ${isDefault ? 'default ' : ''}certificate of ${server}${error}.`
+  let cause: Prose = prose`${capitalized(who)} does not trust the ${isDefault ? 'default ' : ''}certificate of ${server}${error}.`
   if (outcome === 'tls-refused') cause = prose`${server} refuses the TLS handshake with ${who}${error}.`
   if (outcome === 'not-tls')
-    cause = prose`${who} uses TLS, but ${server} speaks plain HTTP on port ${code(destination.port)}.`
+    cause = prose`${capitalized(who)} uses TLS, but ${server} speaks plain HTTP on port ${code(destination.port)}.`
   if (ingress)
-    cause += reason
-      ? prose` The proxy ignores ${titleOf(ingress)}: ${reason}.`
-      : prose` ${titleOf(ingress)} gives the proxy no certificate for ${code(host)}.`
+    cause = reason
+      ? prose`${cause} The proxy ignores ${titleOf(ingress)}: ${reason}.`
+      : prose`${cause} ${titleOf(ingress)} gives the proxy no certificate for ${code(host)}.`
   const symptom: Diagnosis = {
     origin: pod,
     code: 'tls',

@@ -1,5 +1,5 @@
 import type { FailingCall, HttpFailure } from '../../../../preload/contract/evidence.ts'
-import { prose } from '../../../text/marked-text.ts'
+import { prose, unmarked } from '../../../text/marked-text.ts'
 import { causedBy, code, condition, type Diagnosis, type RuleResult } from '../diagnosis.ts'
 import { isHandshakeFailure, objectsOn } from '../judges/path.ts'
 import { containersOf } from '../pod-settings.ts'
@@ -12,6 +12,7 @@ import { workloadOf } from '../suspects.ts'
 import { explainProxyAnswer, isForwarded, isRerouted, sentPathText } from './proxy.ts'
 import { explainHandshake } from './handshake.ts'
 import { explainRefusal } from '../judges/refusal/explain.ts'
+import { present } from '../present.ts'
 
 /** A server's own failure and the errors that it causes begin within this time of each other. */
 const togetherMs = 60_000
@@ -77,11 +78,11 @@ function explainAnswer(call: PodCall<HttpFailure>, target: Stored<'Pod'>): RuleR
     path: objectsOn(call, snapshot),
     origin: target,
     code: 'error-answer',
+    values: present(path, failure.serverError),
     ...answerText(call, target),
     // An application may expect a 404 or a 403.
     warning: Number(outcome) < 500 && (call.workedAt === undefined || call.share?.isIntermittent === true),
-
-    evidence: asked?.value ? [{ source: `Where ${who.replaceAll('`', '')} has the path`, text: asked.value }] : [],
+    evidence: asked?.value ? [{ source: `Where ${unmarked(who)} has the path`, text: asked.value }] : [],
     next: logStep(target, "Read the server's log"),
   }
   const refused = withRefusal(symptom, call, target)

@@ -1,4 +1,5 @@
 import type { ConnectionFailure } from '../../../../preload/contract/evidence.ts'
+import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import { isLoopback } from '../../../api/machinery/ip.ts'
 import { prose } from '../../../text/marked-text.ts'
 import { causedBy, code, condition, evidence, type RuleResult } from '../diagnosis.ts'
@@ -62,8 +63,8 @@ export function explainListener(
       code: 'refused' as const,
       reason: 'Connection refused',
       cause: isLoopback(address)
-        ? prose`${who} calls port ${code(port)} in its own pod, but nothing listens on that port.`
-        : prose`${who} calls ${server} on port ${code(port)}, but that pod does not listen on any port.`,
+        ? prose`${capitalized(who)} calls port ${code(port)} in its own pod, but nothing listens on that port.`
+        : prose`${capitalized(who)} calls ${server} on port ${code(port)}, but that pod does not listen on any port.`,
       next: logStep(target, "Read the pod's log to learn why it does not listen"),
     }
     return explainSymptom(symptom, [target], context)

@@ -8,6 +8,7 @@ import { explainSymptom } from '../symptoms.ts'
 import { podNamed, type PodCall } from './call.ts'
 import { oldPassword } from './old-password.ts'
 import { editStep, logStep, nameOf } from '../wording.ts'
+import { present } from '../present.ts'
 
 export function explainLogin(call: PodCall<LoginFailure>): RuleResult {
   const { failure, pod, snapshot, context, who } = call
@@ -40,6 +41,7 @@ export function explainLogin(call: PodCall<LoginFailure>): RuleResult {
     origin: pod,
     code: 'unauthenticated',
     reason: 'Login refused',
+    values: present(failure.name),
     cause: prose`${server} refuses the login from ${who}, because ${what}.`,
     path: objectsOn(call, snapshot),
     evidence: [],
@@ -50,7 +52,7 @@ export function explainLogin(call: PodCall<LoginFailure>): RuleResult {
   }
   const blame = (suspects: Suspect[], more: Prose = ''): Diagnosis => ({
     ...symptom,
-    cause: symptom.cause + more,
+    cause: prose`${symptom.cause}${more}`,
     suspects,
     next: editStep(suspects[0], pod, snapshot, 'Give the client the login details that the server expects'),
   })

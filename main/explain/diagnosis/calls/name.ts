@@ -1,4 +1,5 @@
 import type { FailingCall, NameFailure } from '../../../../preload/contract/evidence.ts'
+import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import { isAliasOfAddress } from '../../../api/kinds/discovery/service-endpoints.ts'
 import { nameKind } from '../../../api/machinery/internet.ts'
 import { nearestName } from '../../../api/machinery/nearest-name.ts'
@@ -25,7 +26,8 @@ const cacheMs = 30_000
 
 export function explainName(call: Lookup): RuleResult {
   const { failure, pod, snapshot } = call
-  if (failure.name === '') return explainEmptyValue(call, 'Name not found', prose`${call.who} looks up an empty name.`)
+  if (failure.name === '')
+    return explainEmptyValue(call, 'Name not found', prose`${capitalized(call.who)} looks up an empty name.`)
   if (failure.status === 'TIMEOUT') return unanswered(call)
   const own = pod.metadata.namespace ?? ''
   const [, port, host = failure.name] = /^_([^.]+)\._(?:tcp|udp|sctp)\.(.+)$/i.exec(failure.name) ?? []
@@ -41,7 +43,7 @@ export function explainName(call: Lookup): RuleResult {
     return {
       code: 'unknown-host',
       reason: 'Name not found',
-      cause: prose`${call.who} looks up ${code(failure.name)} with custom DNS settings, but ${unknown.text}`,
+      cause: prose`${capitalized(call.who)} looks up ${code(failure.name)} with custom DNS settings, but ${unknown.text}`,
       checked: ['a DNS server answers'],
       path: objectsOn(call, snapshot),
       evidence: evidence('DNS answer', failure.status),
@@ -53,7 +55,7 @@ export function explainName(call: Lookup): RuleResult {
   return {
     code: 'unknown-host',
     reason: 'Name not found',
-    cause: prose`${call.who} looks up ${code(failure.name)}, but ${unknown.text}`,
+    cause: prose`${capitalized(call.who)} looks up ${code(failure.name)}, but ${unknown.text}`,
     suspects: setting && [setting],
     evidence: evidence('DNS answer', failure.status),
     next:
@@ -114,7 +116,7 @@ function unnamedPort(call: Lookup, service: Service, port: string): RuleResult {
   return {
     code: 'unknown-host',
     reason: 'Name not found',
-    cause: prose`${call.who} looks up ${code(call.failure.name)}, but ${titleOf(service)} has no port named ${code(port)}.`,
+    cause: prose`${capitalized(call.who)} looks up ${code(call.failure.name)}, but ${titleOf(service)} has no port named ${code(port)}.`,
     suspects,
     path: [service],
     evidence: evidence('DNS answer', call.failure.status),
@@ -134,7 +136,7 @@ function unpublishedPeers(call: Lookup, service: Service, peers: readonly Stored
     origin: service,
     code: 'unknown-host',
     reason: 'Name not found',
-    cause: prose`${who} looks up its peer ${code(failure.name)} before that pod is ready, but ${titleOf(service)} has DNS records only for ready pods.`,
+    cause: prose`${capitalized(who)} looks up its peer ${code(failure.name)} before that pod is ready, but ${titleOf(service)} has DNS records only for ready pods.`,
     suspects: [fieldOf(service, 'spec.publishNotReadyAddresses')],
     path: [service],
     evidence: evidence('DNS answer', failure.status),
@@ -172,7 +174,7 @@ function unresolvedService(call: Lookup, service: Service, domain: string): Rule
     const suspect = podField(pod, dnsPolicy === 'None' ? 'spec.dnsConfig' : 'spec.dnsPolicy', snapshot)
     return {
       ...common,
-      cause: prose`${who} cannot resolve ${code(failure.name)}, because its ${code('dnsPolicy')} is ${code(dnsPolicy)}${hostNetwork ? prose` and it has ${code('hostNetwork')}` : ''}. Such a pod does not get the cluster's DNS settings.`,
+      cause: prose`${capitalized(who)} cannot resolve ${code(failure.name)}, because its ${code('dnsPolicy')} is ${code(dnsPolicy)}${hostNetwork ? prose` and it has ${code('hostNetwork')}` : ''}. Such a pod does not get the cluster's DNS settings.`,
       suspects: present(suspect, dnsPolicy === 'ClusterFirst' && podField(pod, 'spec.hostNetwork', snapshot)),
       next: editStep(
         suspect,
@@ -185,7 +187,7 @@ function unresolvedService(call: Lookup, service: Service, domain: string): Rule
   if (failure.foreignServer && isCommand(call.caller))
     return {
       ...common,
-      cause: prose`${who} asks the DNS server ${code(failure.foreignServer)} for ${code(failure.name)}. That server is not the cluster's DNS, so it does not know any Services.`,
+      cause: prose`${capitalized(who)} asks the DNS server ${code(failure.foreignServer)} for ${code(failure.name)}. That server is not the cluster's DNS, so it does not know any Services.`,
       next: listStep('services', 'kube-system', "Look up the address of the cluster's DNS"),
     }
   if (isAliasOfAddress(service))
@@ -231,7 +233,7 @@ function unresolvedService(call: Lookup, service: Service, domain: string): Rule
   if (setting)
     return {
       ...common,
-      cause: prose`${who} looks up ${code(failure.name)}, but the cluster's DNS does not serve the domain ${code(domain)}. The Service itself exists.`,
+      cause: prose`${capitalized(who)} looks up ${code(failure.name)}, but the cluster's DNS does not serve the domain ${code(domain)}. The Service itself exists.`,
       suspects: [setting],
       next: editStep(setting, pod, snapshot, 'Correct the domain in the name, or leave the domain out'),
     }
@@ -268,7 +270,7 @@ function unresolvedMember(call: Lookup, service: Service, host: string): RuleRes
     path: [service],
     evidence: evidence('DNS answer', failure.status),
   }
-  const looksUp = prose`${who} looks up ${code(failure.name)}, but`
+  const looksUp = prose`${capitalized(who)} looks up ${code(failure.name)}, but`
   if (member && member.spec?.subdomain !== name) {
     const set = snapshot.get('StatefulSet', member.metadata.ownerReferences?.[0]?.name ?? '', namespace)
     const subdomain = member.spec?.subdomain ? prose`the subdomain ${code(member.spec.subdomain)}` : 'no subdomain'

@@ -1,6 +1,7 @@
 import { unenforcedNodes } from '../../../api/kinds/networking/policy-enforcement.ts'
 import type { ConnectionFailure } from '../../../../preload/contract/evidence.ts'
 import type { Suspect } from '../../../../preload/contract/finding.ts'
+import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import { workloadKey } from '../../../api/machinery/workloads.ts'
 import { joined, prose, type Prose } from '../../../text/marked-text.ts'
 import { code, evidence, kubectl, labelText, type RuleResult } from '../diagnosis.ts'
@@ -110,9 +111,7 @@ export function explainPolicy(
   if (gap?.type === 'port' && service && isMapped && gap.typo?.written === dialed.port)
     return {
       ...common,
-      cause:
-        prose`${titleOf(origin)} allows port ${code(dialed.port)} of ${titleOf(service)}, but not its target port ${code(number)}. ` +
-        prose`${who} calls port ${code(dialed.port)}, but the Service changes that to the target port before any policy is checked.`,
+      cause: prose`${titleOf(origin)} allows port ${code(dialed.port)} of ${titleOf(service)}, but not its target port ${code(number)}. ${capitalized(who)} calls port ${code(dialed.port)}, but the Service changes that to the target port before any policy is checked.`,
       suspects: [fieldOf(origin, typoPath(origin, miss, gap, gap.typo))],
       next: kubectl('edit', origin, prose`Change port ${code(dialed.port)} to ${code(number)} in the policy`),
     }

@@ -1,5 +1,4 @@
 import type { MachineCaller, TrafficCaller } from '../../../../preload/contract/evidence.ts'
-import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import { trafficClientName } from '../../../../preload/contract/traffic.ts'
 import { prose } from '../../../text/marked-text.ts'
 import { gatewayGroup, groupOf, referenceTo, sameReference, type ApiObject } from '../../objects/object.ts'
@@ -16,8 +15,6 @@ const apiVersions = {
 
 export const trafficName = 'live traffic'
 export const computerName = 'this computer'
-const withCapitals = (text: string): string =>
-  text.replace(/(?<=^|\. )(live traffic|this computer)/g, (name) => capitalized(name))
 
 function placeOf(caller: TrafficCaller | MachineCaller, snapshot: Snapshot): ApiObject {
   const { kind, namespace, name } =
@@ -39,8 +36,6 @@ export function withoutClient(
   return {
     ...found,
     origin,
-    cause: withCapitals(found.cause),
-    effect: found.effect && withCapitals(found.effect),
     suspects: found.suspects?.filter(
       (each) => !('kind' in each.target && sameReference(each.target, referenceTo(client))),
     ),

@@ -1,3 +1,4 @@
+import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import { isInternetAddress } from '../../../api/machinery/internet.ts'
 import { isSystemNamespace } from '../../../api/machinery/system-namespace.ts'
 import { prose, type Prose } from '../../../text/marked-text.ts'
@@ -40,7 +41,7 @@ export function unexplained(call: JudgedCall, effect: () => Prose): RuleResult {
   return {
     code: 'unexplained',
     reason: 'Call failing',
-    cause: prose`${effect()}, although the same call worked before.`,
+    cause: prose`${capitalized(effect())}, although the same call worked before.`,
     checked: ["the objects on the call's path have no known problem"],
     path,
     evidence: evidence('DNS answer', failure.type === 'name' ? failure.status : undefined),

@@ -1,5 +1,6 @@
 /** Explains a client that cannot read its URL, and so makes no call. */
 import type { UrlFailure } from '../../../../preload/contract/evidence.ts'
+import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import { timeOr0 } from '../../../api/machinery/time.ts'
 import { prose } from '../../../text/marked-text.ts'
 import { code, type Diagnosis } from '../diagnosis.ts'
@@ -20,7 +21,7 @@ export function explainUrl(call: PodCall<UrlFailure>): Diagnosis | undefined {
   if (!looksHealthy(call)) return undefined
   const { failure, pod, snapshot, who } = call
   const { program, isEmpty, scheme, expected } = failure
-  const given = prose`${who} runs ${code(program)}`
+  const given = prose`${capitalized(who)} runs ${code(program)}`
   if (isEmpty) return explainEmptyValue(call, 'No URL', prose`${given} without a URL, so no request is sent.`)
   // The URL may come from a Secret, so the sentence quotes no part of it.
   const flaw = scheme ? prose`does not start with ${code(`${expected}://`)}` : 'is not valid'

@@ -14,6 +14,7 @@ import { roundingMs, takesEffectMs, type KnownGood } from './known-good.ts'
 import { createdAt } from './observation.ts'
 import { without, type Revision } from './revisions.ts'
 import { overlaps } from '../../objects/field-path.ts'
+import { present } from '../present.ts'
 
 export interface PathChange {
   readonly step: Step
@@ -109,14 +110,14 @@ export function withSuspectedChange(
   const isGone = revision.verb === 'deleted'
   const title = titleOf(step.object)
   const others = [...new Set(rest.map((each) => titleOf(each.step.object)))].filter((each) => each !== title)
-  const sentences = [
+  const sentences = present(
     symptom,
     prose`The cause may be ${title}, which ${isGone ? "was on the call's path" : roles[step.role]}. It was ${revision.verb} before the failures began.`,
     started && `The call fails only for the pods that started ${started} that change.`,
     others.length > 0 && prose`On the call's path, ${joined(others.slice(0, othersMax), ' and ')} also changed.`,
-  ]
+  )
   return {
-    cause: joined(sentences.filter(Boolean), ' '),
+    cause: joined(sentences, ' '),
     symptom,
     suspects: [suspect],
     isSuspected: true,

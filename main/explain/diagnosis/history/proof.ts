@@ -5,12 +5,11 @@ import type { Diagnosis } from '../diagnosis.ts'
 import { fieldAt, leavesOf, overlaps, parsePath } from '../../objects/field-path.ts'
 import { sameReference } from '../../objects/object.ts'
 import { templatePathOf } from '../../objects/relations/pod-template.ts'
-import { errorsOf } from '../rules/last-error.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { isSame, type Edit } from './edits.ts'
 import type { Revision } from './revisions.ts'
 import { workloadOf } from '../suspects.ts'
-import { markedParts } from '../../../text/marked-text.ts'
+import { reportsOf, valuesOf } from '../failure-terms.ts'
 
 /** Labels count only where a trial or a suspect shows that something selects them. */
 export function isInert({ path, after }: Edit): boolean {
@@ -20,31 +19,26 @@ export function isInert({ path, after }: Edit): boolean {
 /** Kinds that only restrict or change other objects, so that deleting a new one restores what worked. */
 const enforcing = /^(ResourceQuota|LimitRange|(Mutating|Validating).*)$/
 
-/** What the failure itself says: the cause, the events and errors, and what was called. */
+/** What the failure itself says: its values, and the events and errors. */
 export function failureText(diagnosis: Diagnosis, snapshot: Snapshot): string {
-  const { cause, evidence, call } = diagnosis
-  const reported = evidence.filter(({ source }) => /^(Event|Condition|Container state|Symptom|Rule)/.test(source))
-  // A sentence names who fails, and a harmless edit may well repeat such a name.
+  // A harmless edit may well repeat the name of what fails.
   const { origin, path = [], log } = diagnosis
   const names = [origin, workloadOf(origin, snapshot), ...path].flatMap(({ metadata }) => [
     metadata.name,
     metadata.namespace,
   ])
-  const quoted = markedParts(cause)
-    .filter(({ isCode, text }) => isCode && ![...names, log?.container].includes(text))
-    .map(({ source }) => source)
-  const called = call && 'path' in call.failure ? call.failure.path : ''
-  return [...quoted, ...reported.map(({ text }) => text), ...errorsOf(diagnosis, snapshot), called].join('\n')
+  const values = valuesOf(diagnosis).filter((value) => ![...names, log?.container].includes(value))
+  return [...values, ...reportsOf(diagnosis, snapshot)].join('\n')
 }
 
 /** Whether the failure names a word that the edit added or removed, or a key that it removed. */
 export function isNamedIn(text: string, edit: Edit): boolean {
-  const valuesOf = (value: unknown): string =>
+  const textOf = (value: unknown): string =>
     leavesOf(value)
       .map((leaf) => leaf.value)
       .join(' ')
   const key = edit.after === undefined ? String(edit.path.at(-1)) : ''
-  return !isInert(edit) && namesChange(text, `${key} ${valuesOf(edit.before)}`, valuesOf(edit.after))
+  return !isInert(edit) && namesChange(text, `${key} ${textOf(edit.before)}`, textOf(edit.after))
 }
 
 function wrote({ field = '', value }: Suspect, edit: Edit, { current }: Revision, text: string): boolean {

@@ -10,7 +10,7 @@ import { editsOf, type Revision } from './revisions.ts'
 import { workloadOf } from '../suspects.ts'
 import { titleOf } from '../wording.ts'
 import { counted } from '../../../text/number.ts'
-import { prose, type Prose } from '../../../text/marked-text.ts'
+import { joined, prose, unmarked, type Prose } from '../../../text/marked-text.ts'
 
 /** The cluster changes these by itself, which the record of writes leaves out. */
 const selfChanging = ['Node', 'Pod', 'Lease', 'PersistentVolume', 'PersistentVolumeClaim', 'Namespace']
@@ -72,12 +72,12 @@ export function asSymptom(
   const past = pastText(setting, unmet, isSurging)
   const title = 'kind' in target ? prose`${target.kind} ${code(target.name)}` : code(target.path)
   const place = field ? prose`${code(field)} of ${title}` : title
-  const objects = new Map<string, string>()
+  const objects = new Map<string, Prose>()
   for (const { object, verb } of changes)
     if (!objects.has(keyOf(object))) objects.set(keyOf(object), prose`${object.kind} ${code(object.name)} was ${verb}`)
   const named = [...objects.values()].slice(0, namedMax)
   const more = objects.size > namedMax ? ', among other changes' : ''
-  const since = named.length > 0 ? ` Before the failure began, ${named.join(' and ')}${more}.` : ''
+  const since = named.length > 0 ? prose` Before the failure began, ${joined(named, ' and ')}${more}.` : ''
   return {
     cause: prose`${cause} ${past}${since}`,
     symptom: cause,
@@ -87,7 +87,7 @@ export function asSymptom(
       prose`${place} has not changed since ${lacksRoom ? 'it worked with fewer pods' : 'it last worked'}`,
       ...checked,
     ],
-    evidence: [...facts, ...evidence(`Unchanged: ${place.replaceAll('`', '')}`, value)],
+    evidence: [...facts, ...evidence(`Unchanged: ${unmarked(place)}`, value)],
     // What still works may depend on the field.
     next: next.type ? kubectl('describe', origin, prose`Read the status and events of ${titleOf(origin)}`) : next,
   }

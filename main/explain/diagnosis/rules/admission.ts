@@ -3,7 +3,7 @@ import type { PodMutation } from '../../../../preload/contract/evidence.ts'
 import type { Suspect } from '../../../../preload/contract/finding.ts'
 import { workloadKey } from '../../../api/machinery/workloads.ts'
 import { capitalized } from '../../../../preload/contract/letter-case.ts'
-import { joined, prose } from '../../../text/marked-text.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { code, type Context, type Diagnosis, type Finding, type RuleResult } from '../diagnosis.ts'
 import { fieldAt, leavesOf, parsePath, pathText, type FieldPath } from '../../objects/field-path.ts'
 import { referenceTo, sameReference, type ApiObject } from '../../objects/object.ts'
@@ -12,9 +12,9 @@ import { present } from '../present.ts'
 import { podOf, templatePathOf } from '../../objects/relations/pod-template.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
 import { workloadOf } from '../suspects.ts'
-import { editStep } from '../wording.ts'
+import { editStep, titleOf } from '../wording.ts'
+import { reportsOf, valuesOf } from '../failure-terms.ts'
 import { admittersOf, mismatchOf, partsOfAdmitter, settingOf, suspectOf, type Admitter } from './admitters.ts'
-import { errorsOf } from './last-error.ts'
 import { controllerOf } from './recovery.ts'
 import { diagnoseWebhook, type Configuration } from './webhook.ts'
 
@@ -102,7 +102,7 @@ function lackedFromAdmission(pod: Pod, own: Finding, mutators: readonly Admitter
   const { snapshot } = context
   const { namespace = '' } = pod.metadata
   const has = new Set(leavesOf(pod.spec).map(({ value }) => String(value)))
-  const words = new Set(joined([own.cause, ...errorsOf(own, snapshot)], ' ').match(/[\w/][\w./-]{2,}\w/g))
+  const words = new Set([...valuesOf(own), ...reportsOf(own, snapshot)].join(' ').match(/[\w/][\w./-]{2,}\w/g))
   const missed = [...words].filter((word) => !has.has(word))
   for (const mutator of mutators) {
     const fields = mutationOf(mutator, pod, snapshot)?.fields
@@ -114,19 +114,24 @@ function lackedFromAdmission(pod: Pod, own: Finding, mutators: readonly Admitter
         : /^[A-Z][A-Z\d]*_[A-Z\d_]+$/.test(each) && settingOf(mutator, each, namespace, snapshot),
     )
     if (word === undefined) continue
-    const lack = prose`The pod was created without ${code(word)}, which ${mutator.title} normally sets`
+    const lack = prose`was created without ${code(word)}, which ${mutator.title} normally sets`
     const mismatch = mismatchOf(mutator, pod, snapshot)
     const failing =
       !mismatch && mutator.webhook && diagnoseWebhook(mutator.object as Configuration, mutator.webhook.index, context)
     if (failing)
-      return { origin: mutator.object, ...failing, warning: false, effect: prose`${lack}.` } satisfies Diagnosis
+      return {
+        origin: mutator.object,
+        ...failing,
+        warning: false,
+        effect: prose`${titleOf(pod)} ${lack}.`,
+      } satisfies Diagnosis
     const suspects = mismatch?.suspects ?? [suspectOf(mutator)]
     return {
       ...own,
       isSymptom: false,
       checked: mismatch ? undefined : [prose`the rules and selectors of ${mutator.title} match the pod`],
       cause: mismatch
-        ? prose`${own.cause} ${lack}. ${mismatch.why}`
+        ? prose`${own.cause} The pod ${lack}. ${mismatch.why}`
         : prose`${own.cause} ${capitalized(mutator.title)} has not set ${code(word)} in this pod.`,
       suspects,
       path: partsOfAdmitter(mutator, namespace, snapshot),

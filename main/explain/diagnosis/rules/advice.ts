@@ -83,7 +83,7 @@ const shortNouns = new Map([
 const nounOf = ({ kind }: ApiObject): string => shortNouns.get(kind) ?? kind
 
 /** Says how to replace an object with its edited file. Deleting a bound claim or its volume can delete the data. */
-function replacementText(object: ApiObject): string {
+function replacementText(object: ApiObject): Prose {
   if (isKind(object, 'PersistentVolume') && object.spec?.persistentVolumeReclaimPolicy !== 'Retain')
     return 'Before you replace the PersistentVolume, set its reclaim policy to `Retain`. Otherwise, its data can be deleted'
   if (object.kind === 'PersistentVolumeClaim' && isBound(object))
@@ -94,13 +94,8 @@ function replacementText(object: ApiObject): string {
 }
 
 /** Says how to make `change` to an immutable field. */
-function recreationText(object: ApiObject, change: string): string {
-  const noun = nounOf(object)
-  // A change of several clauses may include a step outside the file, such as adding a node.
-  const editing = /[,.] /.test(change)
-    ? `${change}. To change the ${noun}, save its YAML to a file and edit the file.`
-    : `Save the ${noun}'s YAML to a file. In the file, ${change.charAt(0).toLowerCase()}${change.slice(1)}.`
-  return `${editing} ${replacementText(object)}`
+function recreationText(object: ApiObject, change: Prose): Prose {
+  return prose`${change}. To change the ${nounOf(object)}, save its YAML to a file and edit the file. ${replacementText(object)}`
 }
 
 /** Advises deleting a StatefulSet's pod if it would come back with a newer template. */

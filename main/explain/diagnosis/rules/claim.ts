@@ -66,7 +66,7 @@ function recreate(claim: Claim, cause: Prose, field: string, fix: Prose, snapsho
 
 interface Difference {
   /** Completes a sentence that starts with the volume. */
-  readonly text: string
+  readonly text: Prose
   readonly claimField: string
   readonly volumeField: string
 }
@@ -78,32 +78,42 @@ function differences(claim: Claim, volume: Volume): Difference[] {
   const classText = (name: string): Prose => (name ? prose`class ${code(name)}` : 'no class')
   const mode = wanted?.accessModes?.find((each) => !spec?.accessModes?.includes(each))
   const holder = spec?.claimRef
-  const texts: Partial<Record<Obstacle, readonly [text: string, claimField: string, volumeField?: string]>> = {
-    class: [
+  const differs = (text: Prose, claimField: string, volumeField = claimField): Difference => ({
+    text,
+    claimField,
+    volumeField,
+  })
+  const texts: Partial<Record<Obstacle, Difference>> = {
+    class: differs(
       prose`has ${classText(storageClassOf(volume))}, but the claim has ${classText(storageClassOf(claim))}`,
       classField(claim),
       classField(volume),
-    ],
-    size: [
+    ),
+    size: differs(
       prose`has only ${amountText('storage', spec?.capacity?.['storage'])}, but the claim requests ${quantityText('storage', wanted?.resources?.requests?.['storage'])}`,
       'spec.resources.requests.storage',
       'spec.capacity.storage',
-    ],
-    accessModes: [prose`does not offer access mode ${code(mode)}, which the claim requests`, 'spec.accessModes'],
-    volumeMode: [prose`has volume mode ${code(spec?.volumeMode)}, which differs from the claim's`, 'spec.volumeMode'],
-    attributes: ['has a different VolumeAttributesClass from the claim', 'spec.volumeAttributesClassName'],
-    selector: ["does not have the labels that the claim's selector requires", 'spec.selector', 'metadata.labels'],
-    claimed: [
+    ),
+    accessModes: differs(prose`does not offer access mode ${code(mode)}, which the claim requests`, 'spec.accessModes'),
+    volumeMode: differs(
+      prose`has volume mode ${code(spec?.volumeMode)}, which differs from the claim's`,
+      'spec.volumeMode',
+    ),
+    attributes: differs('has a different VolumeAttributesClass from the claim', 'spec.volumeAttributesClassName'),
+    selector: differs(
+      "does not have the labels that the claim's selector requires",
+      'spec.selector',
+      'metadata.labels',
+    ),
+    claimed: differs(
       prose`is reserved for ${holder?.name === metadata.name ? 'an earlier claim with the same name,' : 'claim'} ${code(`${holder?.namespace}/${holder?.name}`)}`,
       '',
       'spec.claimRef',
-    ],
-    deleting: ['is being deleted', '', 'metadata.deletionTimestamp'],
+    ),
+    deleting: differs('is being deleted', '', 'metadata.deletionTimestamp'),
   }
   const obstacles: readonly string[] = (wanted?.volumeName ? namedObstaclesOf : obstaclesOf)(volume, claim)
-  return Object.entries(texts)
-    .filter(([obstacle]) => obstacles.includes(obstacle))
-    .map(([, [text, claimField, volumeField = claimField]]) => ({ text, claimField, volumeField }))
+  return Object.entries(texts).flatMap(([obstacle, difference]) => (obstacles.includes(obstacle) ? difference : []))
 }
 
 /** Returns the field that sets the class. The beta annotation wins over `storageClassName`. */

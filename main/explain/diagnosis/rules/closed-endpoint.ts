@@ -92,7 +92,7 @@ export function diagnoseClosedPort(service: Service, isUndeclared: boolean, cont
   const called = calls
     .flatMap((call) => (keepsFailing(call, snapshot) && context.explainCall(call)) || [])
     .find(({ code: found, warning }) => found === own.code && !warning)
-  return called ?? { ...own, origin: service, effect: 'The Service refuses every connection.' }
+  return called ?? { ...own, origin: service, effect: prose`${titleOf(service)} refuses every connection.` }
 }
 
 /** Reports one pod that refuses connections, while another workload's pod serves the same port. */

@@ -74,7 +74,7 @@ function explainCommand(subject: ContainerSubject, command: string, why: Prose):
     }
   const hint = /\s/.test(command) ? '. Write the program and each argument as separate list items' : ''
   return {
-    why: why + hint,
+    why: prose`${why}${hint}`,
     suspects: list ? [suspect, containerField(subject, ['image'])] : [suspect],
     fix: 'Correct the command',
   }

@@ -19,17 +19,15 @@ export function diagnoseCoveredVolume(covered: CoveredVolume, snapshot: Snapshot
   const suspect = podField(pod, ['spec', 'containers', index, 'volumeMounts', mountIndex, 'mountPath'], snapshot)
   const subPath = subPathOf(covered, volumeMounts[mountIndex]?.subPath)
   const mount = prose`${code('mountPath')} to ${code(volume)} and ${code('subPath')} to ${code(subPath)}`
+  const loss = hidesFiles
+    ? prose`${storage} has files in its directory ${code(subPath)}, but the container cannot see them.`
+    : prose`The files in ${code(volume)} are stored with the container, and are lost when it restarts or its pod is replaced.`
   return {
     origin: pod,
     code: 'covered-volume',
     reason: 'Data not on the volume',
     warning: true,
-    cause:
-      (hidesFiles
-        ? prose`${storage} has files in its directory ${code(subPath)}, but the container cannot see them. `
-        : prose`The files in ${code(volume)} are stored with the container, and are lost when it restarts or its pod is replaced. `) +
-      prose`Image ${code(image)} declares ${hidesFiles ? code(volume) : 'that directory'} as a ${code('VOLUME')}, so the runtime mounts a new directory there. ` +
-      prose`${storage} is mounted at the parent directory ${code(mountPath)}, so it does not receive ${hidesFiles ? 'new' : 'the'} files.`,
+    cause: prose`${loss} Image ${code(image)} declares ${hidesFiles ? code(volume) : 'that directory'} as a ${code('VOLUME')}, so the runtime mounts a new directory there. ${storage} is mounted at the parent directory ${code(mountPath)}, so it does not receive ${hidesFiles ? 'new' : 'the'} files.`,
     suspects: [suspect],
     evidence: evidence(`Image ${image}`, `VOLUME ${volume}`),
     next: fixStep(

@@ -93,7 +93,7 @@ export function diagnoseDeletion(object: ApiObject, context: Context): RuleResul
   const pods = cascades ? podsDeletedWith(object, snapshot) : []
   const leaving = pods.filter(({ metadata }) => metadata.deletionTimestamp)
   const blockers = [...leaving, ...unavailableApis(object, snapshot)]
-  const inherited = causedBy(context, blockers, `The ${object.kind} cannot be deleted.`)
+  const inherited = causedBy(context, blockers, prose`${titleOf(object)} cannot be deleted.`)
   // A pod without a finding is within its grace period.
   if (inherited || leaving.length > 0) return inherited
   if (finalizers.length > 0) {
@@ -111,9 +111,7 @@ export function diagnoseDeletion(object: ApiObject, context: Context): RuleResul
   if (onlyWaits && snapshot.secondsSince(deletionTimestamp) < emptyingSeconds) return undefined
   return {
     ...common,
-    cause:
-      prose`${titleOf(object)} cannot be deleted until Kubernetes confirms that every object in it is gone.` +
-      lastErrorText(obstacles[0]?.message),
+    cause: prose`${titleOf(object)} cannot be deleted until Kubernetes confirms that every object in it is gone.${lastErrorText(obstacles[0]?.message)}`,
     evidence: [...facts, ...obstacles.flatMap(conditionEvidence)],
     next: kubectl('describe', object, 'See which resources and finalizers remain'),
   }

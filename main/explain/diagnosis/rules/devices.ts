@@ -126,7 +126,7 @@ function missingClass(pod: Pod, snapshot: Snapshot): Obstacle | undefined {
     const alternatives = alternativesText(String(field.value), namesIn(snapshot, 'DeviceClass'), 'class')
     return {
       why: prose`its claim refers to DeviceClass ${code(String(field.value))}, which does not exist`,
-      more: alternatives && alternatives + more,
+      more: alternatives && prose`${alternatives}${more ?? ''}`,
       suspects,
       next: listStep('deviceclasses', '', 'Compare the name with the existing DeviceClasses, or install the driver'),
     }

@@ -146,7 +146,7 @@ export function diagnoseGateway(gateway: ApiObject, context: Context): RuleResul
  */
 export function causedByGateway(service: ApiObject, context: Context): RuleResult {
   const owners = gatewaysBehind(service, context.snapshot)
-  const cause = causedBy(context, owners, 'The Service has a port that its Gateway does not serve.')
+  const cause = causedBy(context, owners, prose`${titleOf(service)} has a port that its Gateway does not serve.`)
   return cause?.warning ? undefined : cause
 }
 

@@ -31,9 +31,7 @@ export function diagnoseIngress(ingress: Stored<'Ingress'>, context: Context): R
       code: 'missing-reference',
       reason: service ? 'Port not found' : 'Service not found',
       suspects: service && backendEnds(ingress, backend, service),
-      cause:
-        prose`${titleOf(ingress)} routes to Service ${code(backend.name)}, which ` +
-        prose`${service ? prose`has no port ${code(port)}` : 'does not exist'}.`,
+      cause: prose`${titleOf(ingress)} routes to Service ${code(backend.name)}, which ${service ? prose`has no port ${code(port)}` : 'does not exist'}.`,
       evidence: [
         ...evidence('Backend', `${backend.name}:${port}`),
         ...evidence('Service ports', service?.spec?.ports?.map((each) => each.port).join(', ')),

@@ -53,9 +53,7 @@ export function endedByLabRestart(pod: Stored<'Pod'>, snapshot: Snapshot): Findi
     code: 'lab-restart',
     reason: 'Error',
     warning: isRetried,
-    cause:
-      prose`The lab restarted while container ${code(name)} was running. ` +
-      'A pod with `restartPolicy: Never` then fails, just as it does when its node reboots.',
+    cause: prose`The lab restarted while container ${code(name)} was running. A pod with ${code('restartPolicy: Never')} then fails, just as it does when its node reboots.`,
     evidence: evidence('Last termination', `${exit.reason}, exit code ${exit.exitCode}`),
     next: isRetried
       ? kubectl('get', job, 'Watch the Job as it tries again')

@@ -1,4 +1,5 @@
 import type { FailingCall } from '../../../../preload/contract/evidence.ts'
+import { unmarked } from '../../../text/marked-text.ts'
 import { keepsFailing } from '../calls/calls.ts'
 import { evidence, type Context, type Diagnosis, type RuleResult } from '../diagnosis.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
@@ -55,6 +56,6 @@ export function withCalls(pod: Pod, own: RuleResult, context: Context): RuleResu
     warning: false,
     effect: own.cause,
     log: own.log,
-    evidence: [...cause.evidence, ...evidence(`Effect on ${pod.metadata.name}`, own.cause.replaceAll('`', ''))],
+    evidence: [...cause.evidence, ...evidence(`Effect on ${pod.metadata.name}`, unmarked(own.cause))],
   }
 }

@@ -24,7 +24,7 @@ export function endedByKubelet(pod: Stored<'Pod'>, snapshot: Snapshot): Finding 
   const finding = (cause: Prose, ...suspects: Suspect[]): Finding => ({
     code: 'ended-by-kubelet',
     reason,
-    cause: cause + success,
+    cause: prose`${cause}${success}`,
     suspects: suspects.length > 0 ? suspects : undefined,
     evidence: failureEvidence(subject, 'eviction'),
     next: {

@@ -19,13 +19,14 @@ const resourceNouns = new Map([
 export const resourceText = (resource: string): Prose => resourceNouns.get(resource) ?? code(resource)
 
 const isBareNumber = (quantity: string): boolean => /^[\d.]+$/.test(quantity)
+const isInBytes = (resource: string): boolean => /^(memory|storage|ephemeral-storage)$/.test(resource)
 
 /** Formats a quantity as it is written, and adds the unit to a bare number: "2 CPUs", "128 bytes", "`500m`". */
 export function quantityText(resource: string, quantity = '0'): Prose {
   const plural = quantity === '1' ? '' : 's'
   if (!isBareNumber(quantity)) return code(quantity)
   if (resource === 'cpu') return `${quantity} CPU${plural}`
-  return /^(memory|storage|ephemeral-storage)$/.test(resource) ? `${quantity} byte${plural}` : quantity
+  return isInBytes(resource) ? `${quantity} byte${plural}` : quantity
 }
 
 /** Formats a quantity with its resource: "2 CPUs", "`500m` of CPU", "`1Gi` of memory". */
@@ -33,7 +34,7 @@ export function amountText(resource: string, quantity = '0'): Prose {
   const text = quantityText(resource, quantity)
   if (resource === 'cpu' && isBareNumber(quantity)) return text
   const unit = quantity === '1' ? 'unit' : 'units'
-  return isBareNumber(text)
+  return isBareNumber(quantity) && !isInBytes(resource)
     ? prose`${text} ${unit} of ${resourceText(resource)}`
     : prose`${text} of ${resourceText(resource)}`
 }

@@ -61,7 +61,7 @@ export function setupFailure(pod: Pod, snapshot: Snapshot): Finding | undefined 
     evidence: facts.length > 0 ? facts : evidence('Pod status', 'Pending'),
     ...advice,
     checked: isVague ? ['the objects that the pod refers to exist'] : undefined,
-    cause: advice.cause + (isVague ? lastErrorText(innermostError(facts[0]?.text)) : ''),
+    cause: isVague ? prose`${advice.cause}${lastErrorText(innermostError(facts[0]?.text))}` : advice.cause,
   }
 }
 
@@ -132,7 +132,7 @@ function adviceFor(
       )
       const shares = (old: Pod): boolean => claimNamesOf(old).some((name) => claimNamesOf(pod).includes(name))
       const { more = '', ...deadlock } = rolloutDeadlock(pod, shares, snapshot) ?? {}
-      return { ...found, ...deadlock, cause: found.cause + more, ...(more && { isConflict: true }) }
+      return { ...found, ...deadlock, cause: prose`${found.cause}${more}`, ...(more && { isConflict: true }) }
     }
     case 'devices':
       return skipsAllocation(pod, snapshot)

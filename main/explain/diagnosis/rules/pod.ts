@@ -16,6 +16,7 @@ import {
 import { dependenciesOf } from '../../objects/relations/references.ts'
 import type { Stored } from '../snapshot.ts'
 import { fieldOf, podField } from '../suspects.ts'
+import { titleOf } from '../wording.ts'
 import { namesOf, suggestionText } from './advice.ts'
 import { bypassedScheduler } from './claim.ts'
 import { diagnoseContainers } from './container.ts'
@@ -84,7 +85,10 @@ function missingDependency(pod: Pod, context: Context): RuleResult {
   if (!missing) {
     // A volume that is not expanded yet can still be mounted.
     const claims = claimsOf(pod, snapshot).filter((claim) => context.diagnose(claim)?.code !== 'resize')
-    return causedBy(context, claims, 'The pod is waiting for a volume.') ?? bypassedScheduler(pod, claims, snapshot)
+    return (
+      causedBy(context, claims, prose`${titleOf(pod)} is waiting for a volume.`) ??
+      bypassedScheduler(pod, claims, snapshot)
+    )
   }
   const { kind, name } = missing
   const [event] = snapshot.events(pod, /^Failed/)

@@ -18,6 +18,7 @@ import { probeCallKey } from '../../../api/machinery/call-keys.ts'
 import { joined, prose, type Prose } from '../../../text/marked-text.ts'
 import { causedByRefusal } from './refused-calls.ts'
 import { isPlainMiss } from '../judges/refusal/judge.ts'
+import { present } from '../present.ts'
 
 type ProbeType = 'startup' | 'readiness' | 'liveness'
 
@@ -196,9 +197,10 @@ export function probeFinding(subject: ContainerSubject, type: ProbeType, effect:
   return {
     code: 'probe',
     reason: `${titles[type]} probe failed`,
-    cause: joined([effect, proven ? '' : symptomText(probed, type), explanation?.why].filter(Boolean), ' '),
+    cause: joined(present(effect, !proven && symptomText(probed, type), explanation?.why), ' '),
     suspects: explanation?.suspects,
     isSymptom: !proven,
+    values: present(probed.failure.reason === 'status' ? probe.httpGet?.path : probed.port?.toString()),
     ...((probe.httpGet ?? probe.tcpSocket) &&
       probed.port && { callKey: probeCallKey(pod.metadata.uid, spec.name, type) }),
     evidence: [

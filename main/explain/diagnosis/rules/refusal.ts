@@ -423,9 +423,7 @@ function aboveDefaultLimit(refused: Refused, requests: FieldPath): Advice | unde
         const suspect = templateField(refused, [...requests, resource])
         const hasLimit = fieldAt({ spec }, [...requests.slice(0, -1), 'limits', resource]) !== undefined
         if (hasLimit || amountOf(resource, suspect.value) <= amountOf(resource, limit)) continue
-        const why =
-          prose`because they request ${amountText(resource, suspect.value)}, which is above their limit of ${quantityText(resource, limit)}. ` +
-          prose`${titleOf(range)} gives this default limit to each container that sets none.`
+        const why = prose`because they request ${amountText(resource, suspect.value)}, which is above their limit of ${quantityText(resource, limit)}. ${titleOf(range)} gives this default limit to each container that sets none.`
         const otherEnd = fieldOf(range, ['spec', 'limits', index, 'default', resource])
         return edit(
           refused,
@@ -469,7 +467,7 @@ function invalidField(refused: Refused, field: string): Advice {
   const why = prose`because they mount volume ${code(suspect.value)}, which the template does not define.`
   return edit(
     refused,
-    why + alternativesText(suspect.value, names, 'volume'),
+    prose`${why}${alternativesText(suspect.value, names, 'volume')}`,
     'Correct the name of the volume',
     suspect,
   )

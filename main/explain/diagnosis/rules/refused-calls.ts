@@ -1,7 +1,7 @@
 /** A container's refusals in a finding: as its cause if the failure followed from one, and else as evidence. */
 import type { RecordedRefusal, Refusal } from '../../../api/machinery/refusal.ts'
-import { prose, type Prose } from '../../../text/marked-text.ts'
-import { evidence, type Evidence, type Finding } from '../diagnosis.ts'
+import { prose, unmarked, type Prose } from '../../../text/marked-text.ts'
+import { code, evidence, type Evidence, type Finding } from '../diagnosis.ts'
 import { judgeRefusal, refusedText, verdictText } from '../judges/refusal/judge.ts'
 import type { PodContainer } from './container-subject.ts'
 
@@ -31,6 +31,6 @@ export function refusalEvidence(refusals: readonly RecordedRefusal[] = []): Evid
     .filter(({ origin, endedRun }) => origin === 'command' && !endedRun)
     .slice(-shownMax)
     .flatMap((each) =>
-      evidence('Refused earlier, maybe harmless', prose`${each.program} ${refusedText(each)}`.replaceAll('`', '')),
+      evidence('Refused earlier, maybe harmless', unmarked(prose`${code(each.program)} ${refusedText(each)}`)),
     )
 }

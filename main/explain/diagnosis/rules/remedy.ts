@@ -1,3 +1,4 @@
+import { prose } from '../../../text/marked-text.ts'
 import type { ApiObject } from '../../objects/object.ts'
 import { causedBy, kubectl, type Context, type RuleResult } from '../diagnosis.ts'
 import { remedyOf } from '../remedies/table.ts'
@@ -5,6 +6,7 @@ import { isKind } from '../snapshot.ts'
 import { startSeconds } from './status.ts'
 import { valueAt } from '../../objects/field-path.ts'
 import { typeOf } from '../../objects/relations/object-reader.ts'
+import { titleOf } from '../wording.ts'
 
 /** Adds what Orrery offers to an object's finding, or makes one for an object that only waits. */
 export function withRemedy(object: ApiObject, own: RuleResult, context: Context): RuleResult {
@@ -57,5 +59,5 @@ function operatorsPods(object: ApiObject, context: Context): RuleResult {
   )
   // Its monitor and its rules may have that name too, so prefer the kind that the selector names.
   const named = resources.filter(({ kind }) => names.includes(kind.toLowerCase()))
-  return hasWorkload ? undefined : causedBy(context, [...named, ...resources], `The ${object.kind} has no pods.`)
+  return hasWorkload ? undefined : causedBy(context, [...named, ...resources], prose`${titleOf(object)} has no pods.`)
 }

@@ -60,7 +60,7 @@ export function diagnoseRoute(route: ApiObject, context: Context): RuleResult {
         : prose`${titleOf(route)} has a reference that its controller cannot use`
     return {
       ...reportedBy(failing, `Not ${failing.type}`),
-      cause: opening + reportText(failing),
+      cause: prose`${opening}${reportText(failing)}`,
       evidence: conditionEvidence(failing),
       next: kubectl('describe', route, "Read the route's status"),
       ...(refusedByParent(route, parentRef, failing.reason, snapshot) ?? refusedBackend(route, failing, snapshot)),
@@ -164,7 +164,7 @@ function unattached(route: ApiObject, context: Context): RuleResult {
       }
     }
     if (parents.some(({ parentRef }) => parentRef.name === name)) continue
-    const inherited = causedBy(context, [gateway], `The ${route.kind} is not attached to its Gateway.`)
+    const inherited = causedBy(context, [gateway], prose`${titleOf(route)} is not attached to its Gateway.`)
     if (inherited) return inherited
   }
   return undefined

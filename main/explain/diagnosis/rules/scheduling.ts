@@ -1,6 +1,6 @@
 import { nearestName } from '../../../api/machinery/nearest-name.ts'
 import { schedulingFailure } from '../../../api/machinery/pod.ts'
-import { prose } from '../../../text/marked-text.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
 import { referenceTo, sameReference } from '../../objects/object.ts'
 import { causedByComponent } from '../component-cause.ts'
 import {
@@ -20,11 +20,12 @@ import { correctTypoText, fixStep, namesOf, suggestionText } from './advice.ts'
 import { missingClaim } from './devices.ts'
 import { unschedulable } from './unschedulable.ts'
 import { present } from '../present.ts'
+import { titleOf } from '../wording.ts'
 
 type Pod = Stored<'Pod'>
 
 const defaultScheduler = 'default-scheduler'
-const effect = 'The pod has not been assigned to a node.'
+const effectOn = (pod: Pod): Prose => prose`${titleOf(pod)} has not been assigned to a node.`
 
 /** Diagnoses an unscheduled pod. */
 export function diagnoseScheduling(pod: Pod, context: Context): RuleResult {
@@ -51,7 +52,7 @@ export function diagnoseScheduling(pod: Pod, context: Context): RuleResult {
   const broken = schedulerName === defaultScheduler ? causedByComponent(snapshot, 'scheduler', pod) : undefined
   // A scheduler with a partial fault may still place the pod, or may have said why it does not fit.
   const isStuck = unscheduled?.reason !== 'Unschedulable' && snapshot.secondsSince(pod.metadata.creationTimestamp) >= 15
-  if (broken && (!broken.warning || isStuck)) return { ...broken, effect }
+  if (broken && (!broken.warning || isStuck)) return { ...broken, effect: effectOn(pod) }
   if (!unscheduled) return unanswered(pod, schedulerName, context)
   if (unscheduled.reason !== 'SchedulerError') return unschedulable(pod, context)
   if (snapshot.secondsSince(pod.metadata.creationTimestamp) < 15) return undefined
@@ -76,7 +77,7 @@ function unanswered(pod: Pod, schedulerName: string, context: Context): RuleResu
   const { snapshot } = context
   const isDefault = schedulerName === defaultScheduler
   const lease = snapshot.get('Lease', 'kube-scheduler', 'kube-system')
-  const stopped = isDefault && causedBy(context, [lease], effect)
+  const stopped = isDefault && causedBy(context, [lease], effectOn(pod))
   if (stopped) return stopped
   if (snapshot.secondsSince(pod.metadata.creationTimestamp) < 30 || isJustUngated(pod, snapshot)) return undefined
   // A cluster that is being built by hand has no system pods, and may not have come to the scheduler yet.

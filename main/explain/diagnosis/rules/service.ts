@@ -50,7 +50,7 @@ export function diagnoseService(service: Service, context: Context): RuleResult 
   const mismatch = targetPortMismatch(service, pods, snapshot, (port) => isServed(service, port, snapshot))
   if (mismatch && !mismatch.warning) return mismatch
   if (gap === 'not-ready' && !service.spec?.publishNotReadyAddresses)
-    return causedBy(context, pods, 'The Service has no ready endpoints.') ?? mismatch
+    return causedBy(context, pods, prose`${titleOf(service)} has no ready endpoints.`) ?? mismatch
   const closed = diagnoseClosedPort(service, mismatch !== undefined, context)
   return (
     (closed && (causedByGateway(service, context) ?? closed)) ??
@@ -94,7 +94,10 @@ function withoutRules(service: Service, snapshot: Snapshot): RuleResult {
   const cause =
     isNew && service.spec?.clusterIP !== 'None' ? causedByComponent(snapshot, 'kube-proxy', service) : undefined
   return (
-    cause && { ...cause, effect: 'The Service has no forwarding rules on the nodes where kube-proxy is not working.' }
+    cause && {
+      ...cause,
+      effect: prose`${titleOf(service)} has no forwarding rules on the nodes where kube-proxy is not working.`,
+    }
   )
 }
 
@@ -149,7 +152,9 @@ function noPods(service: Service, context: Context): RuleResult {
   }
   if (workloads.length > 0) {
     const mismatch = targetPortMismatch(service, workloads.map(futurePod), snapshot)
-    return mismatch?.warning === false ? mismatch : causedBy(context, workloads, 'The Service has no endpoints.')
+    return mismatch?.warning === false
+      ? mismatch
+      : causedBy(context, workloads, prose`${titleOf(service)} has no endpoints.`)
   }
   // Its workload may be further down in the same manifest.
   const { creationTimestamp } = service.metadata
@@ -177,9 +182,7 @@ function noPods(service: Service, context: Context): RuleResult {
     code: 'no-matching-pods',
     reason: 'No matching pods',
     ...(design && { warning: true }),
-    cause:
-      prose`${titleOf(service)} has no endpoints, because its selector ${code(labelText(selector))} ` +
-      prose`matches no pod in namespace ${code(namespace)}.${hint}`,
+    cause: prose`${titleOf(service)} has no endpoints, because its selector ${code(labelText(selector))} matches no pod in namespace ${code(namespace)}.${hint}`,
     suspects: present(
       fieldOf(service, ['spec', 'selector', key]),
       isTypo && label !== undefined && podField(nearest.object, ['metadata', 'labels', label], snapshot),

@@ -73,7 +73,7 @@ export function unschedulable(pod: Pod, context: Context): RuleResult {
   const isShort = rejections.some(({ filter }) => filter === 'NodeResourcesFit')
   const requests = (pod.spec?.containers ?? []).map(({ resources }) => labelText(resources?.requests)).filter(Boolean)
   return (
-    causedBy(context, [node], 'The pod does not fit on any other node.') ?? {
+    causedBy(context, [node], prose`${titleOf(pod)} does not fit on any other node.`) ?? {
       code: 'unschedulable',
       reason: 'Unschedulable',
       cause: prose`No node fits the pod${why && prose`, because ${why}`}.${more}${also}`,

@@ -2,9 +2,11 @@ import type { Wait } from '../../../../preload/contract/debugger.ts'
 import { referenceTo, type ApiObject, keyOf } from '../../objects/object.ts'
 import { buildCommand } from '../../../text/build-command.ts'
 import { clockText } from '../../../text/time.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { evidence, type Context, type Finding, type RuleResult } from '../diagnosis.ts'
 import { isKind } from '../snapshot.ts'
 import { groupBy } from '../../objects/group-by.ts'
+import { titleOf } from '../wording.ts'
 
 const indexes = new WeakMap<readonly Wait[], Map<string, Wait[]>>()
 
@@ -37,7 +39,7 @@ function waitForPods(service: ApiObject, { snapshot, diagnose }: Context): RuleR
   for (const kind of ['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet'] as const)
     for (const workload of snapshot.withLabels(kind, namespace, selector)) {
       const found = diagnose(workload)
-      if (found?.waitsFor) return { ...found, effect: 'The Service has no pods yet.' }
+      if (found?.waitsFor) return { ...found, effect: prose`${titleOf(service)} has no pods yet.` }
     }
   return undefined
 }

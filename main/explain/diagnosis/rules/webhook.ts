@@ -119,7 +119,7 @@ export function diagnoseWebhook(configuration: Configuration, index: number, con
     )
   return {
     ...symptom,
-    cause: symptom.cause + lastErrorText(innermostError(call.failure.error)),
+    cause: prose`${symptom.cause}${lastErrorText(innermostError(call.failure.error))}`,
     checked: service ? [prose`${named} exists and has the right port`] : ['the webhook has a URL, not a Service'],
   }
 }

@@ -1,6 +1,7 @@
 /** A pod that listens, but on another port or address than connections arrive at. A call or its sockets can show that. */
 import type { Socket } from '../../../../preload/contract/evidence.ts'
 import type { Suspect } from '../../../../preload/contract/finding.ts'
+import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import { proseList } from '../../../api/machinery/prose-list.ts'
 import { prose, type Prose } from '../../../text/marked-text.ts'
 import { code, evidence, type Diagnosis, type Evidence } from '../diagnosis.ts'
@@ -80,7 +81,7 @@ export function listensOnOtherPorts(
     !choice.isNamed &&
     containersOf(pod).some(({ container }) => container.ports?.some((each) => each.containerPort === port))
   const suspects = isDeclared ? present(setting, choice.suspect) : present(choice.suspect, setting)
-  const sends = service ? prose`${titleOf(service)} sends traffic to` : prose`${caller} calls`
+  const sends = service ? prose`${titleOf(service)} sends traffic to` : prose`${capitalized(caller)} calls`
   const isChoiceWrong = suspects[0] !== undefined && suspects[0] === choice.suspect
   const wanted = isChoiceWrong && service && ports.length === 1 ? String(ports[0]) : undefined
   const field = choice.isNamed ? 'containerPort' : 'targetPort'
@@ -89,6 +90,7 @@ export function listensOnOtherPorts(
     path: [...present(service), ...partsOf(pod, snapshot)],
     evidence: socketEvidence(arrival),
     code: 'wrong-port',
+    values: [String(port)],
     reason: service ? 'targetPort mismatch' : 'Wrong port',
     cause: prose`${sends} port ${code(port)}, but ${titleOf(workloadOf(pod, snapshot))} listens on ${ports.length === 1 ? 'port' : 'ports'} ${proseList(ports.map(code), Infinity)}.`,
     suspects,

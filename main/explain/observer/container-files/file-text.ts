@@ -1,5 +1,4 @@
 import { fileLimits, type FileText } from '../../../../preload/contract/topics/container-files.ts'
-import type { TextMask } from '../../../api/machinery/masking/text-mask.ts'
 import { ByteDecoder, hasRawBytes } from '../../../kernel/byte-text.ts'
 import { byteOrderMark } from '../../../kernel/text-file.ts'
 
@@ -39,7 +38,12 @@ function decode(bytes: Uint8Array, isCut: boolean): { decoded: string; encoding:
 }
 
 /** The start of a file as text to show. `masked` gives the text without its secret values. */
-export function fileText(start: Uint8Array, size: number, masked: TextMask, showsSecrets = false): FileText {
+export function fileText(
+  start: Uint8Array,
+  size: number,
+  masked: (text: string) => string,
+  showsSecrets = false,
+): FileText {
   const { decoded, encoding } = decode(start, size > start.length)
   if (decoded.includes('\0')) return { isCut: false, hasSecrets: false }
   const hidden = masked(decoded)

@@ -24,7 +24,12 @@ function isSecretFile(pod: Pod | undefined, run: RunFiles, path: string): boolea
 }
 
 /** The mask for the file at a resolved path. `clusterMask` hides the values of the cluster's Secrets. */
-export function fileMask(pod: Pod | undefined, run: RunFiles, path: string, clusterMask: () => TextMask): TextMask {
+export function fileMask(
+  pod: Pod | undefined,
+  run: RunFiles,
+  path: string,
+  clusterMask: () => TextMask,
+): (text: string) => string {
   if (isSecretFile(pod, run, path)) return (text) => text && mask
   return (text) => withoutSecrets(clusterMask()(text.replace(token, mask)), run.container.config.env)
 }

@@ -31,7 +31,7 @@ const diagnosisOf = ({ fault }: FailingInstance): Prose => prose`${fault.summary
 export class HealthHistory {
   readonly #versions: VersionStore<string>
   /** The diagnosis in each stored report. */
-  readonly #diagnoses = new Map<string, string>()
+  readonly #diagnoses = new Map<string, Prose>()
   #surveyedAt = -Infinity
 
   constructor(retention: Retention) {

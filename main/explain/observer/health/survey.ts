@@ -13,7 +13,6 @@ import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { evidence } from '../../diagnosis/diagnosis.ts'
 import { clockText } from '../../../text/time.ts'
-import type { Prose } from '../../../text/marked-text.ts'
 import { systemNamespace, type ObservedCluster } from './facts/cluster.ts'
 import { logCommand } from './facts/commands.ts'
 import {
@@ -220,7 +219,7 @@ export class Survey implements HealthContext {
 const reasons = { down: 'Component down', degraded: 'Component degraded', running: 'Edit has no effect' } as const
 
 /** Without what only the rules need. */
-function findingOf(instance: Instance, fault: Fault, id: Prose): ComponentFault {
+function findingOf(instance: Instance, fault: Fault, id: string): ComponentFault {
   const { code, cause, consequence, error, suspects, checked, history, next, warning, forbiddenUser } = fault
   const { state, summary, extent, since, dependency } = fault
   const { component, name } = dependency ?? instance

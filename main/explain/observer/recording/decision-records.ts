@@ -3,6 +3,7 @@ import type { ComponentDecision } from '../../../../preload/contract/topics/deci
 import type { ScalingHold } from '../../../../preload/contract/topics/hold-values.ts'
 import type { DecisionEvent } from '../../../api/machinery/component-record.ts'
 import type { Trace } from '../../../kernel/trace.ts'
+import type { Prose } from '../../../text/marked-text.ts'
 import { isNewer, newer, nodeKey } from '../history/causes.ts'
 import type { Command } from '../history/command.ts'
 import { handOver } from './handovers.ts'
@@ -13,7 +14,9 @@ const decisionBytes = 300
 const catchUpMs = 5_000
 const madeMax = 5_000
 
-const isSame = (a: ComponentDecision, b: ComponentDecision): boolean => a.saw === b.saw && a.action === b.action
+type Verdict = Pick<ComponentDecision, 'saw' | 'action'>
+
+const isSame = (a: Verdict | undefined, b: Verdict): boolean => a?.saw === b.saw && a.action === b.action
 
 /** Every idle workload rests at one replica, and every scale-up has pods without metrics for a while. */
 const isNotable = ({ rule, replicas }: ScalingHold): boolean =>
@@ -25,9 +28,9 @@ export function recordDecisions(trace: Trace, history: History): () => void {
 
   const electedAt = new Map<string, number>()
   /** The last decisions, also those of no story. */
-  const made = new Map<string, string>()
+  const made = new Map<string, Verdict>()
   /** Why each autoscaler holds back, while it does. */
-  const scalingHolds = new Map<string, string>()
+  const scalingHolds = new Map<string, Prose>()
 
   /** An election follows from a timer, so only the machines that it concerns say what caused it. */
   function storyOf(
@@ -64,9 +67,9 @@ export function recordDecisions(trace: Trace, history: History): () => void {
     const handover = store.latest('handover', object)
     const isRetrying =
       handover !== undefined && factsOf(handover).wait.type === 'call' && !store.standingOf(object)?.isSettled
-    const isOld = (isCatchingUp || isRetrying) && made.get(key) === saw + action
+    const isOld = (isCatchingUp || isRetrying) && isSame(made.get(key), decision)
     made.delete(key)
-    if (made.set(key, saw + action).size > madeMax) made.delete(made.keys().next().value!)
+    if (made.set(key, { saw, action }).size > madeMax) made.delete(made.keys().next().value!)
     const command = isOld ? undefined : newer(storyOf(event, spanId), storyOfHold(decision, spanId))
     // Nothing that is written says when a machine's wait has ended, and Helm's ends with its command.
     const isTracked = !object.startsWith('Node/') && actor !== 'helm'
@@ -83,7 +86,7 @@ export function recordDecisions(trace: Trace, history: History): () => void {
     if (type === 'elected' && object.startsWith('Lease/')) commands.adopt(spanId, command)
     const last = store.latest('component-decision', key)
     if (last?.command === command && isSame(factsOf(last), decision)) return
-    const bytes = decisionBytes + saw.length + action.length + 60 * others.length
+    const bytes = decisionBytes + JSON.stringify([saw, action]).length + 60 * others.length
     const record = { key, process, objects: [object, ...others], facts: decision, bytes }
     history.add({ kind: 'component-decision', ...record }, spanId, { command })
   })

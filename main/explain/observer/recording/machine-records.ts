@@ -18,7 +18,7 @@ export type FaultTarget = 'process' | 'machine' | 'network'
 
 /** A fault that the user injects, or its end. */
 export interface InjectedFault {
-  /** What the user did, to follow "you": "powered `worker-1` off". Like the other texts, it is marked. */
+  /** What the user did, to follow "you": "powered `worker-1` off". */
   readonly pastAction: Prose
   /** What it does at once. */
   readonly sentence: Prose
@@ -219,7 +219,8 @@ export class MachineRecords {
   }
 
   #add(command: Command, process: string, words: Words, placed: Placement = {}, node?: ObjectKey): void {
-    const facts = { name: 'machine', attributes: words }
+    const { sentence, effect, result, ...attributes } = words
+    const facts = { name: 'machine', attributes, words: { sentence, effect, result } }
     const record = { kind: 'span', key: `machine ${++this.#count}`, process, facts, bytes: 300 } as const
     this.#history.add({ ...record, objects: node ? [node] : [] }, 0, { ...placed, command, pool: 'requests' })
   }

@@ -72,10 +72,10 @@ function actionText({ verb, isResource, path, resource, subresource, name, names
 export function nearestRuleText({ refusal, authorizationResult }: RequestRecord): string {
   if (!refusal?.authorizers.includes('RBAC') || authorizationResult?.decision !== 'no-opinion') return ''
   if (!refusal.nearest) return 'None. No binding gives this user or its groups a related rule.'
-  const { sentence, grant } = refusal.nearest
-  const binding = bindingText(grant)
+  const { sentence, grant, rule, edit } = refusal.nearest
+  const isAboutBinding = !rule || edit.path[0] === 'subjects'
   return shortText(
-    unmarked(sentence.startsWith(binding) ? sentence : prose`${sentence} It is bound by ${binding}.`),
+    unmarked(isAboutBinding ? sentence : prose`${sentence} It is bound by ${bindingText(grant)}.`),
     textMax,
   )
 }

@@ -6,6 +6,7 @@ import { matchesSelector, parseSelector } from '../../../api/machinery/labels.ts
 import { tableFor } from '../../../control-plane/apiserver/negotiation/table.ts'
 import { View } from '../../../control-plane/apiserver/registry/view.ts'
 import { requestInfoOf } from '../../../control-plane/apiserver/request-info/request-info.ts'
+import type { KubeObject } from '../../../api/machinery/object.ts'
 import { decoded, type ObjectHistory } from './object-history.ts'
 
 /** Serves a list request as of `at`. Custom resources are returned in their storage version. */
@@ -21,12 +22,14 @@ export function pastList(history: ObjectHistory, { path, at, table, bounds, held
   const labels = parseSelector(query.get('labelSelector'))
   const fields = parseFieldSelector(query.get('fieldSelector'))
   const heldIds = new Set(table ? [] : held)
-  const items = [...history.stored(prefix, namespace, at, bounds)].flatMap<object | string>(([key, stored]) => {
+  const items = [...history.stored(prefix, namespace, at, bounds)].flatMap<KubeObject | string>(([key, stored]) => {
     if (heldIds.has(versionId(key, stored.modRevision))) return versionId(key, stored.modRevision)
     const object = kind.custom ? decoded(stored) : view.fromStored(decoded(stored))
     const isLabelled = matchesSelector(labels, object.metadata.labels)
     return isLabelled && matchesFields(fields, (field) => view.fieldText(object, field)) ? object : []
   })
   const list = { kind: `${kind.kind}List`, apiVersion: group ? `${group}/${version}` : version, metadata: {}, items }
-  return table ? tableFor(kind, list, 'Object', at) : list
+  return table
+    ? tableFor(kind, { ...list, items: items.filter((item) => typeof item !== 'string') }, 'Object', at)
+    : list
 }

@@ -10,7 +10,7 @@ import { keyOf } from '../../objects/object.ts'
 import { counted } from '../../../text/number.ts'
 import { callAssumptions } from './of-calls.ts'
 import { podAssumptions } from './of-pods.ts'
-import { capitalized } from '../../../../preload/contract/letter-case.ts'
+import { asSentence } from '../../../../preload/contract/letter-case.ts'
 
 /** Released: `AssumedEntry` in main/lab/library-types.d.ts documents each field. */
 export interface AssumedEntry {
@@ -41,7 +41,7 @@ function ownEntry(assumptions: readonly Assumption[]): AssumedEntry {
   return {
     object: first.object,
     field: first.field,
-    text: `${capitalized(text(first.detail, 'the placeholder'))}.`,
+    text: asSentence(text(first.detail, 'the placeholder')),
     onRealCluster: `On a real cluster, ${otherwise}.`,
     assumptions,
   }

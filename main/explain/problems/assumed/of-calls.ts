@@ -1,5 +1,6 @@
 /** What is assumed of the calls to placeholders, and of those that their applications would make. */
 import type { Assumption } from '../../../api/machinery/assumption.ts'
+import { prose, unmarked } from '../../../text/marked-text.ts'
 import { configuredApplicationOf } from '../../application/build.ts'
 import { workloadsOf } from '../../application/workloads.ts'
 import { isPlaceholderPort, recordsOf, withoutPlaceholder } from '../../diagnosis/placeholders.ts'
@@ -80,8 +81,8 @@ function ofSettings(calls: readonly Call[], snapshot: Snapshot): Assumption[] {
     // A server that is down has a finding of its own, as has a call that was made.
     if (!image || !setting || !stop?.reason || stop.at === 'server') return []
     const field = { target: setting.object, field: setting.place }
-    const policy = stop.culprit?.kind === 'NetworkPolicy' ? ` (see NetworkPolicy ${stop.culprit.name})` : ''
-    const reason = stop.reason.replace(/\.$/, '') + policy
+    const policy = stop.culprit?.kind === 'NetworkPolicy' ? ` See NetworkPolicy ${stop.culprit.name}.` : ''
+    const reason = unmarked(prose`${stop.reason}${policy}`)
     return assumed(imageOf(from) ? 'blocked-call' : 'untried-call', field, image, reason)
   })
 }

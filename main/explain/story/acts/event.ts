@@ -72,8 +72,8 @@ export type Act =
       readonly type: 'noted'
       readonly title: string
       readonly text: Prose
-      readonly result: string
-      readonly effect: string
+      readonly result: Prose
+      readonly effect: Prose
       readonly target: FaultTarget | undefined
       readonly state: string
       readonly failed: boolean

@@ -115,7 +115,7 @@ export function readSpans(records: readonly StoredRecord<'span'>[], selection: S
   let served: ReadonlySet<ObjectKey | undefined> | undefined
   return records.flatMap((record) => {
     const span = factsOf(record)
-    const { name, attributes } = span
+    const { name, attributes, words } = span
     if (name === 'load routes') {
       const object = attribute(span, 'about').replace(' ', '/') as ObjectKey
       const act = { type: 'routes', isRemoved: attributes.removed === true } as const
@@ -131,9 +131,9 @@ export function readSpans(records: readonly StoredRecord<'span'>[], selection: S
       act: {
         type: 'noted',
         title: attribute(span, 'step'),
-        text: attribute(span, 'sentence'),
-        result: attribute(span, 'result'),
-        effect: attribute(span, 'effect'),
+        text: words?.sentence ?? attribute(span, 'sentence'),
+        result: words?.result ?? attribute(span, 'result'),
+        effect: words?.effect ?? '',
         target: attributes.target as FaultTarget | undefined,
         state: attribute(span, 'state') || attribute(span, 'step'),
         failed: attributes.failed === true,

@@ -1,5 +1,6 @@
 /** The judge's sentences for a refusal that was recorded with only the names of its pod and container. */
 import type { Refusal } from '../../../../api/machinery/refusal.ts'
+import type { Prose } from '../../../../text/marked-text.ts'
 import { containerNamed } from '../../rules/container-subject.ts'
 import type { Snapshot } from '../../snapshot.ts'
 import { isPlainMiss, judgeRefusal, refusedText, verdictText, type RefusalVerdict } from './judge.ts'
@@ -12,7 +13,7 @@ export interface RefusalInPod {
 
 export interface RefusalExplanation {
   /** Whole sentences, with a finding's marks. Without a verdict, they say only what was refused. */
-  readonly text: string
+  readonly text: Prose
   /** Absent if the snapshot lacks the container, or the pod has the file nowhere. */
   readonly verdict: RefusalVerdict | undefined
 }
@@ -21,7 +22,7 @@ export interface RefusalExplanation {
 export function explainRefusal(
   { pod, container, refusal }: RefusalInPod,
   snapshot: Snapshot | undefined,
-  starter = 'The container',
+  starter: Prose = 'The container',
 ): RefusalExplanation {
   const object = pod && !isPlainMiss(refusal) ? snapshot?.get('Pod', pod.name, pod.namespace) : undefined
   const subject = object && snapshot && containerNamed({ object, snapshot }, container)

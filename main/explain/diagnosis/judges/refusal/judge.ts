@@ -200,9 +200,9 @@ function stepOf({ suspects, advice, patch, edited = suspects[0] }: Ruling, subje
 export function verdictText(
   { program, path }: Refusal,
   { what, why }: Pick<RefusalVerdict, 'what' | 'why'>,
-  starter: string,
-): string {
-  return prose`${path !== undefined && nameOf(path) === program ? starter : code(program)} ${what}. ${why}`.trim()
+  starter: Prose,
+): Prose {
+  return prose`${path !== undefined && nameOf(path) === program ? starter : code(program)} ${what}.${why && prose` ${why}`}`
 }
 
 /** A file that the pod has nowhere. The client may simply have the wrong path. */

@@ -280,7 +280,7 @@ export function ruleOnMissing(miss: Miss): Ruling {
   const title = `${nameOf(path)} does not exist`
   const asked = askedAt(miss)
   if (reason.nearest)
-    return { title, why: didYouMean(reason.nearest).trim(), suspects: asked, advice: 'Correct the path' }
+    return { title, why: prose`Did you mean ${code(reason.nearest)}?`, suspects: asked, advice: 'Correct the path' }
   return {
     title,
     why: absenceText(miss),

@@ -53,7 +53,7 @@ function capabilityRuling({ subject, needs, reason }: Case, lacks: string): Ruli
   const capabilities = { add: [...new Set([...add, ...wanted])], ...(kept.length < drop.length && { drop: kept }) }
   return {
     title: `It lacks the capability ${lacks}`,
-    why: needed + source + others,
+    why: prose`${needed}${source}${others}`,
     suspects: dropped < 0 ? [field('add')] : [field('drop'), field('add')],
     advice: prose`${isOnlyDropped ? 'Keep' : 'Add'} the ${wanted.length > 1 ? 'capabilities' : 'capability'} ${proseList(wanted.map(code), Infinity)} in the container's ${code('securityContext')}`,
     patch: containerPatch(subject, { securityContext: { capabilities } }),
@@ -92,7 +92,8 @@ export function ruleOnOwner(refusal: Case<ReasonOf<'owner'>>): Ruling {
     entry: "In a directory with the sticky bit, only a file's owner may remove the file",
   }[change]
   let advice = prose`Remove ${code(program)} from the command`
-  if (change === 'owner' && mount?.honoursFsGroup) advice += prose`, and set the pod's ${code('fsGroup')} instead`
+  if (change === 'owner' && mount?.honoursFsGroup)
+    advice = prose`${advice}, and set the pod's ${code('fsGroup')} instead`
   else if (file.isDirectory && change === 'mode') advice = 'Make the program use a subdirectory that it creates itself'
   return {
     title: `It does not own ${nameOf(file.path)}`,

@@ -52,7 +52,7 @@ export interface FailedCall extends CallFailure {
   readonly to: Endpoint
 }
 
-type Explained = readonly [code: LinkCause, cause: string, next: LinkFailure['next']]
+type Explained = Pick<LinkFailure, 'code' | 'cause' | 'next'>
 
 const firstCallMs = 100
 
@@ -112,7 +112,7 @@ export function explainFailure(context: HealthContext, call: FailedCall): LinkFa
     portFinding(context, call, server) ??
     (likely && (servingFinding(context, call, likely) ?? credentialFinding(context, call, likely))) ??
     dialFinding(context, call, server)
-  return finding && { ...labelled(finding[0]), cause: finding[1], next: finding[2], error: message, since }
+  return finding && { ...finding, ...labelled(finding.code), error: message, since }
 }
 
 const clientName = ({ client, from }: FailedCall): Prose =>
@@ -138,20 +138,20 @@ function rightsFinding(call: FailedCall): Explained | undefined {
   const command: ShellCommand = call.client
     ? { words: ['kubectl', 'auth', 'can-i', '--list', `--as=${user}`] }
     : onNode(call.from, 'kubectl', 'auth', 'whoami')
-  return [
-    'forbidden',
-    prose`${clientName(call)} authenticates as ${code(user)}, and that user is not allowed to ${verb} ${target}.`,
-    step(call.client ? 'List that user’s permissions' : 'Show the user and its groups', command),
-  ]
+  return {
+    code: 'forbidden',
+    cause: prose`${clientName(call)} authenticates as ${code(user)}, and that user is not allowed to ${verb} ${target}.`,
+    next: step(call.client ? 'List that user’s permissions' : 'Show the user and its groups', command),
+  }
 }
 
 function kubeconfigFinding(call: FailedCall): Explained | undefined {
   if (call.client || call.to.port !== 8080) return undefined
-  return [
-    'no-kubeconfig',
-    prose`${clientName(call)} calls ${code('localhost:8080')}. It uses that default address when no kubeconfig names a server.`,
-    step('Show kubectl’s configuration', onNode(call.from, 'kubectl', 'config', 'view')),
-  ]
+  return {
+    code: 'no-kubeconfig',
+    cause: prose`${clientName(call)} calls ${code('localhost:8080')}. It uses that default address when no kubeconfig names a server.`,
+    next: step('Show kubectl’s configuration', onNode(call.from, 'kubectl', 'config', 'view')),
+  }
 }
 
 function portFinding(
@@ -170,9 +170,13 @@ function portFinding(
   const gap = listenerGap(open, { protocol: 'tcp', ...call.to })
   const calls = prose`${clientName(call)} calls ${code(hostPort(call.to))}, but ${title} listens`
   if (gap?.type === 'other-ports' && !ports.includes(call.to.port))
-    return ['wrong-port', prose`${calls} on port ${code(open[0]?.port ?? usual)}.`, listPorts(server.node)]
+    return {
+      code: 'wrong-port',
+      cause: prose`${calls} on port ${code(open[0]?.port ?? usual)}.`,
+      next: listPorts(server.node),
+    }
   if (gap?.type !== 'other-address' || call.cause?.reason !== 'refused') return undefined
-  return ['wrong-address', prose`${calls} only on ${code(gap.address)}.`, listPorts(server.node)]
+  return { code: 'wrong-address', cause: prose`${calls} only on ${code(gap.address)}.`, next: listPorts(server.node) }
 }
 
 /** Without the current time, which would change the sentence at every attempt. */
@@ -201,21 +205,25 @@ function servingFinding(context: HealthContext, call: FailedCall, server: Placed
   const who = clientName(call)
   const flags = checkFlags(server, 'cert')
   if (cause?.reason === 'tls-required')
-    return ['tls-required', prose`${who} uses ${code('http')}, but ${title} expects TLS.`, flags]
+    return { code: 'tls-required', cause: prose`${who} uses ${code('http')}, but ${title} expects TLS.`, next: flags }
   if (cause?.reason === 'no-tls')
-    return ['no-tls', prose`${who} uses ${code('https')}, but ${title} does not answer with TLS.`, flags]
+    return {
+      code: 'no-tls',
+      cause: prose`${who} uses ${code('https')}, but ${title} does not answer with TLS.`,
+      next: flags,
+    }
   if (cause?.reason === 'no-server-certificate') {
     const request = call.kind === 'kubelet' ? pendingServingRequest(context, server) : undefined
     const opening = prose`${who} cannot set up TLS, because ${title} has no serving certificate.`
-    if (!request) return ['no-certificate', opening, flags]
+    if (!request) return { code: 'no-certificate', cause: opening, next: flags }
     const approve = repair('Approve the certificate signing request', {
       words: ['kubectl', 'certificate', 'approve', request],
     })
-    return [
-      'no-certificate',
-      prose`${opening} Its certificate signing request ${code(request)} is waiting for approval.`,
-      approve,
-    ]
+    return {
+      code: 'no-certificate',
+      cause: prose`${opening} Its certificate signing request ${code(request)} is waiting for approval.`,
+      next: approve,
+    }
   }
   if (cause?.reason !== 'untrusted') return undefined
 
@@ -232,22 +240,30 @@ function servingFinding(context: HealthContext, call: FailedCall, server: Placed
     const own = certificateOf(context, client, trusted)?.details?.commonName
     const trustedCa = own === issuer ? 'another CA of the same name' : prose`the CA ${code(own ?? '')}`
     const instead = own ? prose` It trusts ${trustedCa} instead.` : ''
-    return [
-      'unknown-authority',
-      prose`${who} does not trust the CA${issuer ? prose` ${code(issuer)}` : ''} that signed ${title}’s certificate.${instead}`,
+    return {
+      code: 'unknown-authority',
+      cause: prose`${who} does not trust the CA${issuer ? prose` ${code(issuer)}` : ''} that signed ${title}’s certificate.${instead}`,
       next,
-    ]
+    }
   }
   if (cause.problem === 'name') {
     const names = certificate?.details?.alternativeNames.join(', ')
     const has = names
       ? prose`is valid only for ${code(names)}`
       : 'does not list that name among its subject alternative names'
-    return ['missing-name', prose`${who} calls ${code(cause.name)}, but ${title}’s certificate ${has}.`, next]
+    return {
+      code: 'missing-name',
+      cause: prose`${who} calls ${code(cause.name)}, but ${title}’s certificate ${has}.`,
+      next,
+    }
   }
   if (cause.problem === 'expired')
-    return ['expired', prose`${who} rejects ${title}’s certificate, which has expired.`, next]
-  return ['bad-certificate', prose`${who} rejects ${title}’s certificate: ${code(trustText(cause))}`, next]
+    return { code: 'expired', cause: prose`${who} rejects ${title}’s certificate, which has expired.`, next }
+  return {
+    code: 'bad-certificate',
+    cause: prose`${who} rejects ${title}’s certificate: ${code(trustText(cause))}`,
+    next,
+  }
 }
 
 /** Explains a server that rejects the client. */
@@ -262,26 +278,26 @@ function credentialFinding(context: HealthContext, call: FailedCall, server: Pla
     const { flaw, problem, details, command } = certificate
     const next = step('Read the client’s certificate', command)
     if (flaw === 'unknown-authority')
-      return [
-        'unknown-authority',
-        prose`${who} presents a certificate from ${code(details!.issuer)}, a CA that ${title} does not trust.`,
+      return {
+        code: 'unknown-authority',
+        cause: prose`${who} presents a certificate from ${code(details!.issuer)}, a CA that ${title} does not trust.`,
         next,
-      ]
-    return [
-      flaw === 'expired' ? 'expired' : 'bad-certificate',
-      prose`The client certificate of ${who} ${problem}.`,
+      }
+    return {
+      code: flaw === 'expired' ? 'expired' : 'bad-certificate',
+      cause: prose`The client certificate of ${who} ${problem}.`,
       next,
-    ]
+    }
   }
   if (certificate && !certificateOf(context, server, ...clientCas))
-    return [
-      'unknown-authority',
-      prose`${who} presents a certificate, but ${title} cannot verify it, because ${code(clientCas[0])} is not set.`,
-      flags,
-    ]
+    return {
+      code: 'unknown-authority',
+      cause: prose`${who} presents a certificate, but ${title} cannot verify it, because ${code(clientCas[0])} is not set.`,
+      next: flags,
+    }
   return presentsNone || (!certificate && call.kind !== 'api-server')
-    ? ['no-identity', prose`${who} presents no credentials that ${title} can use.`, flags]
-    : ['unauthenticated', prose`${who} presents credentials that ${title} does not accept.`, flags]
+    ? { code: 'no-identity', cause: prose`${who} presents no credentials that ${title} can use.`, next: flags }
+    : { code: 'unauthenticated', cause: prose`${who} presents credentials that ${title} does not accept.`, next: flags }
 }
 
 function dialFinding(
@@ -292,30 +308,30 @@ function dialFinding(
   const { cause, from, to, kind } = call
   const { title } = serverKinds[kind]
   if (cause?.reason === 'unknown-host')
-    return [
-      'unknown-host',
-      prose`${clientName(call)} cannot resolve the name ${code(cause.host)}.`,
-      step('Read the node’s hosts file', onNode(from, 'cat', '/etc/hosts')),
-    ]
+    return {
+      code: 'unknown-host',
+      cause: prose`${clientName(call)} cannot resolve the name ${code(cause.host)}.`,
+      next: step('Read the node’s hosts file', onNode(from, 'cat', '/etc/hosts')),
+    }
   if (!cause || !['refused', 'timeout', 'unreachable'].includes(cause.reason)) return undefined
   const calls = prose`${clientName(call)} calls ${code(hostPort(to))}`
   const elsewhere = server ? undefined : instances[kind].find(runningProcess)?.node
   if (elsewhere)
-    return [
-      'wrong-address',
-      prose`${calls}, but ${title} runs on ${code(elsewhere.spec.name)}, at ${code(elsewhere.spec.address)}.`,
-      listPorts(elsewhere),
-    ]
+    return {
+      code: 'wrong-address',
+      cause: prose`${calls}, but ${title} runs on ${code(elsewhere.spec.name)}, at ${code(elsewhere.spec.address)}.`,
+      next: listPorts(elsewhere),
+    }
   if (cause.reason !== 'refused')
-    return [
-      'no-answer',
-      prose`${calls}, which does not answer.`,
-      step('Test the connection', onNode(from, 'ping', '-c', '1', '-W', '2', to.address)),
-    ]
+    return {
+      code: 'no-answer',
+      cause: prose`${calls}, which does not answer.`,
+      next: step('Test the connection', onNode(from, 'ping', '-c', '1', '-W', '2', to.address)),
+    }
   if (server && runningProcess(server)) return undefined
-  return [
-    'no-server',
-    prose`${calls}, but ${title} ${server ? 'is not running' : 'has not been started'}.`,
-    listPorts(server?.node ?? from),
-  ]
+  return {
+    code: 'no-server',
+    cause: prose`${calls}, but ${title} ${server ? 'is not running' : 'has not been started'}.`,
+    next: listPorts(server?.node ?? from),
+  }
 }

@@ -20,7 +20,7 @@ import { onNode } from '../facts/commands.ts'
 import { findFile, namesIn, readFile } from '../facts/files.ts'
 import { nodeObjectOf, type PlacedInstance } from '../facts/instances.ts'
 import { nodeFile, type Source } from '../facts/sources.ts'
-import { code, degraded, step, type HealthContext, type Fault } from './fault.ts'
+import { code, degraded, quoting, step, type Fault, type HealthContext, type Quote } from './fault.ts'
 import { findSetting, placesIn, suggestion, titleOf } from './places.ts'
 
 interface Flaw {
@@ -139,7 +139,7 @@ export function cniFileFault(context: HealthContext, instance: PlacedInstance, s
   const flaw = flawIn(context, instance, name, source.text ?? '')
   if (!flaw && !sign.error) return undefined
   const next = step('Read the CNI configuration', onNode(node, 'cat', path))
-  const fault = (cause: Prose): Fault => ({
+  const fault = (cause: Prose | Quote): Fault => ({
     ...degraded('no-pod-network', sign.since, cause, next, 'has no working pod network'),
     extent: 'partial',
     isError: true,
@@ -147,7 +147,7 @@ export function cniFileFault(context: HealthContext, instance: PlacedInstance, s
   })
   if (!flaw)
     return {
-      ...fault(prose`The CNI plugin on ${code(node.spec.name)} fails: ${code(sign.error ?? '')}`),
+      ...fault(quoting(prose`The CNI plugin on ${code(node.spec.name)} fails`, sign.error)),
       suspects: [{ target: source.target }],
       checked: ['the CNI configuration is valid', 'the plugins that it names are installed'],
     }
@@ -156,7 +156,7 @@ export function cniFileFault(context: HealthContext, instance: PlacedInstance, s
     place?.says ?? prose`${titleOf(source)}${flaw.value === undefined ? '' : prose` needs ${code(flaw.value)}`}`
   const suspect = place?.suspect ?? { target: source.target }
   return {
-    ...fault(says + flaw.why),
+    ...fault(prose`${says}${flaw.why}`),
     suspects: flaw.missing ? [{ target: nodeFile(node, flaw.missing) }, suspect] : [suspect],
     isSound: (text) => !flawIn(context, instance, name, text),
   }

@@ -189,7 +189,7 @@ function noAnswerFault(context: HealthContext, instance: PlacedInstance, call: F
     withoutRequest,
   )
   const symptom = callFault(context, instance, { code: 'no-answer', since: call.since, cause, summary: unreachable })
-  return blamed(symptom, blameConnection(context, instance, call), [
+  return blamed({ ...symptom, values: config && [config.path] }, blameConnection(context, instance, call), [
     'an API server is running',
     'no network partition separates the component from the API server',
   ])

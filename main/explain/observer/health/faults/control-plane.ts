@@ -201,7 +201,7 @@ export function storageFault(context: HealthContext, instance: PlacedInstance): 
   if (wrongCa) return { ...wrongCa, summary: noEtcd }
   const error = context.cluster.contacts.get('etcd', instance.name)?.failure
   const cause = quoting(prose`${subject} gets no answer from ${code(urls)}`, error?.message)
-  const symptom = fault(cause, error && readLog(context, instance))
+  const symptom = { ...fault(cause, error && readLog(context, instance)), values: [urls] }
   const [member] = members.filter(isPlaced)
   const blame =
     error?.cause?.reason === 'untrusted'

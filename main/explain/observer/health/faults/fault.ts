@@ -61,13 +61,13 @@ export interface HealthContext {
 const quoteMax = 170
 
 /** Shortens a long message in the middle. The end stays, because that is where Go puts the innermost error. */
-function shortened(value: Prose | number): string {
-  const text = String(value).replaceAll('`', "'").replace(/\s+/g, ' ').trim()
+function shortened(value: string | number): string {
+  const text = String(value).replace(/\s+/g, ' ').trim()
   return text.length > quoteMax ? `${firstWords(text, 60)} … ${lastWords(text, quoteMax - 63)}` : text
 }
 
 /** Marks a name or a message. */
-export const code = (value: Prose | number): Prose => marked(shortened(value))
+export const code = (value: string | number): Prose => marked(shortened(value))
 
 export const quoting = (opening: Prose, error: string | undefined): Quote => ({ opening, error })
 
@@ -91,8 +91,8 @@ export const step = (purpose: string, command: ShellCommand): Next => ({ purpose
 export const repair = (purpose: string, command: ShellCommand): Next => ({ ...step(purpose, command), type: 'repair' })
 
 function causeFields(cause: Prose | Quote): Pick<Fault, 'cause' | 'quote'> {
-  if (typeof cause === 'string') return { cause }
-  return { cause: cause.error ? prose`${cause.opening}: ${code(cause.error)}` : `${cause.opening}.`, quote: cause }
+  if (typeof cause !== 'object' || !('opening' in cause)) return { cause }
+  return { cause: cause.error ? prose`${cause.opening}: ${code(cause.error)}` : prose`${cause.opening}.`, quote: cause }
 }
 
 type Rule = (code: CauseCode, since: number, cause: Prose | Quote, next: Next, summary?: string) => Fault
@@ -123,13 +123,13 @@ export const partial: Rule = (code, since, cause, next) => ({
 })
 
 /** What to edit identifies a fault. Without that, replicas share theirs, and any other instance has its own. */
-export function idOf(instance: Instance, { id, suspects, forbiddenUser, state }: Fault): Prose {
+export function idOf(instance: Instance, { id, suspects, forbiddenUser, state }: Fault): string {
   if (id !== undefined) return id
   if (forbiddenUser !== undefined) return `forbidden/${forbiddenUser}`
   const [culprit] = suspects ?? []
   if (culprit) return [...Object.values(culprit.target), culprit.field ?? ''].join('/')
   const { component, name, manifest } = instance
-  return manifest || supervisorOf(instance) !== 'pod' ? prose`${component}/${name}` : `${component}/${state}`
+  return manifest || supervisorOf(instance) !== 'pod' ? `${component}/${name}` : `${component}/${state}`
 }
 
 /** Passes a root cause on to an instance that needs the broken one. */

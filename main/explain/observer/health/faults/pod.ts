@@ -225,12 +225,13 @@ function stuckFault(
     if (cutOff) return stoppedBy(kubelet, cutOff)
   }
   if (container?.state === 'running') {
-    const cause = prose`The container of ${subject} runs ${code(container.command[0] ?? '')} from ${code(container.config.image)}, but the component has not started.`
+    const [program = ''] = container.command
+    const { image } = container.config
+    const cause = prose`The container of ${subject} runs ${code(program)} from ${code(image)}, but the component has not started.`
+    const symptom = { ...down('cannot-start', since, cause, readLog(context, instance)), values: [program, image] }
     return context.now - container.startedAt < 30_000
       ? 'starting'
-      : blamed(down('cannot-start', since, cause, readLog(context, instance)), blameCommand(context, instance), [
-          'the component’s container is running',
-        ])
+      : blamed(symptom, blameCommand(context, instance), ['the component’s container is running'])
   }
   const worker = workerOf(instance)
   const error = worker?.obstacle ?? worker?.lastError

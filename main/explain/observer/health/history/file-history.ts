@@ -213,11 +213,12 @@ const isOneField = (steps: readonly Step[]): boolean =>
   new Set(steps.flatMap(fieldsOf).map(({ path }) => path)).size === 1
 
 /** Whether the fault names what a step changed: a field, or a word that came or went. */
-function isNamedIn(fault: Fault, step: Step): boolean {
-  const cause = prose`${fault.cause} ${fault.consequence ?? ''} ${fault.error ?? ''}`
+function isNamedIn({ error, quote, suspects = [], values = [], wanted }: Fault, step: Step): boolean {
+  const blamed = suspects.flatMap(({ target, field, value }) => [isNodeFile(target) ? target.path : '', field, value])
+  const named = [error ?? quote?.error, wanted, ...values, ...blamed].join(' ')
   return fieldsOf(step).some(
     ({ path, before = '', after = '' }) =>
-      namesChange(cause, before, after) || cause.includes(path.replace(/^.*\.|\[\d+\]$/g, '')),
+      namesChange(named, before, after) || named.includes(path.replace(/^.*\.|\[\d+\]$/g, '')),
   )
 }
 

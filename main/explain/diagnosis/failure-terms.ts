@@ -1,0 +1,34 @@
+/** What a failure is about, for the rules that match it with a setting or an edit. */
+import type { CallFailure } from '../../../preload/contract/evidence.ts'
+import type { Finding } from './diagnosis.ts'
+import { present } from './present.ts'
+import { errorsOf } from './rules/last-error.ts'
+import type { Snapshot } from './snapshot.ts'
+
+function calledIn(failure: CallFailure): (string | undefined)[] {
+  const ports = 'dialed' in failure ? [failure.dialed.port, failure.destination.port].map(String) : []
+  if (failure.type === 'http') return [...ports, failure.host, failure.path, failure.serverError]
+  if (failure.type === 'api') return [failure.request.verb, failure.request.resource, failure.request.name]
+  return 'name' in failure ? [...ports, failure.name] : ports
+}
+
+/** Lists the values in a finding's fields, such as the port that was called or the path that was refused. */
+export function valuesOf({ values = [], suspects = [], call, refusal, missing, image }: Finding): string[] {
+  const blamed = suspects.map(({ value }) => value)
+  return present(
+    ...values,
+    ...blamed,
+    ...(call ? calledIn(call.failure) : []),
+    refusal?.refusal.path,
+    missing?.name,
+    image,
+  )
+}
+
+/** Lists what Kubernetes and the program reported about a failure. */
+export function reportsOf(finding: Finding, snapshot: Snapshot): string[] {
+  const reported = finding.evidence.filter(({ source }) =>
+    /^(Event|Condition|Container state|Symptom|Rule|Error$)/.test(source),
+  )
+  return [...reported.map(({ text }) => text), ...errorsOf(finding, snapshot)]
+}
