@@ -15,12 +15,13 @@ export function manifestCalls(cluster: Cluster): Pick<ThreadServices['calls'], k
     if (session || !['create', 'update', 'patch'].includes(info.verb)) return
     if (errors.set(auditId, error).size > errorsMax) errors.delete(errors.keys().next().value)
   })
+  const warn = (error: unknown): void => cluster.options.warn?.(`A manifest's check failed: ${String(error)}`)
   const loadRules = () =>
     Promise.all([import('../explain/hints/manifest/check.ts'), import('../explain/hints/hinted-state.ts')])
   return {
     'manifest.check': async (question) => {
       const [{ checkManifest }, { clusterStateOf }] = await loadRules()
-      return checkManifest(clusterStateOf(cluster, labSnapshot(cluster)), question)
+      return checkManifest(clusterStateOf(cluster, labSnapshot(cluster)), question, warn)
     },
     'manifest.placeRefusal': async (question) => {
       const [{ checkManifest }, { clusterStateOf }] = await loadRules()
@@ -29,7 +30,7 @@ export function manifestCalls(cluster: Cluster): Pick<ThreadServices['calls'], k
       const mistakes = placeRefusal(
         state,
         question,
-        checkManifest(state, question),
+        checkManifest(state, question, warn),
         errors.get(question.refusal.auditId),
       )
       // A webhook's words may repeat a stored Secret.

@@ -4,7 +4,7 @@ import type { EditedFile } from '../../preload/contract/terminal-marks.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { consoleLabel } from '../cluster/console/console-sessions.ts'
 import { applyEditorInput, type EditorInput } from '../cluster/console/editor-inputs.ts'
-import { editableBytesMax } from '../kernel/editable-text.ts'
+import { editableBytesMax } from '../api/machinery/codec/editable-text.ts'
 import { openGate } from '../kernel/output-gate.ts'
 import type { ThreadServices } from './thread-services.node.ts'
 

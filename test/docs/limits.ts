@@ -70,7 +70,9 @@ import * as study from '../../preload/contract/study.ts'
 import * as filesTab from '../../preload/contract/topics/container-files.ts'
 import * as traffic from '../../preload/contract/traffic.ts'
 import * as editor from '../../renderer/objects/editor/manifest.ts'
-import * as manifestCheck from '../../main/explain/hints/manifest/check.ts'
+import * as editable from '../../main/api/machinery/codec/editable-text.ts'
+import * as codeCommand from '../../main/node-commands/editor/code.ts'
+import * as manifestCheck from '../../main/explain/hints/manifest/mistake.ts'
 import * as hintManifests from '../../main/explain/hints/manifest/manifests.ts'
 import * as logTab from '../../renderer/objects/inspector/logs/log-buffer.ts'
 import * as watchLog from '../../renderer/shared/api/watch-log.ts'
@@ -256,7 +258,8 @@ until the lab stops. It does not remember changes of mode or owner.
 
 | What | Limit |
 | --- | --- |
-| A manifest in the editor | ${size(editor.charactersMax)} and ${count(editor.objectsMax)} objects |
+| A manifest in the editor | ${size(editable.editableBytesMax)} and ${count(editor.objectsMax)} objects |
+| \`code\` | ${count(codeCommand.filesMax)} files at once, of up to ${size(editable.editableBytesMax)} each |
 | The editor's check | ${size(hintManifests.manifestBytesMax)} and ${count(manifestCheck.mistakesMax)} mistakes. A document whose aliases expand it many times over is not checked. |
 | The Logs tab | ${count(logTab.linesMax)} lines, from the last ${count(unexported.logTail)} of up to ${count(unexported.logStreams)} containers. Its search reads their whole logs. |
 | Port forwards | ${count(forwards.forwardsMax)} |

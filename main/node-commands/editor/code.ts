@@ -9,7 +9,7 @@ import { parseArguments, usage, UsageError, type CodeArguments } from './code-ar
 import { isFileProblem, readEditable } from './editable-file.ts'
 import { editorWaits } from './editor-waits.ts'
 
-const filesMax = 20
+export const filesMax = 20
 const waitingText =
   'Waiting for the editor. To finish, select "Save and return" there (Ctrl+Enter).\nTo give up, press Ctrl+C here.\n'
 /** Where kubectl, bash and systemctl put the file that they hand to an editor. */

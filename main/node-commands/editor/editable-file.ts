@@ -4,7 +4,7 @@ import {
   requireEditableSize,
   requireUnchanged,
   type EditableText,
-} from '../../kernel/editable-text.ts'
+} from '../../api/machinery/codec/editable-text.ts'
 import { FileError } from '../../node/file-error.ts'
 import type { FileSystem } from '../../node/runtime/files/file-system.ts'
 import { directoryName } from '../../node/runtime/files/path.ts'

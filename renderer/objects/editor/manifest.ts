@@ -4,7 +4,6 @@ import type { ApiObject } from '../../../main/explain/objects/object.ts'
 
 export type Manifest = ApiObject & JsonObject
 
-export const charactersMax = 3 * 1_048_576
 export const objectsMax = 200
 
 /** Sets the namespace of an object that names none. */

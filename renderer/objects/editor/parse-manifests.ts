@@ -1,3 +1,4 @@
+import { editableBytesMax, editableSizeText } from '../../../main/api/machinery/codec/editable-text.ts'
 import { placedDocuments } from '../../../main/api/machinery/codec/document-stream.ts'
 import { DecodeError } from '../../../main/api/machinery/codec/json.ts'
 import { YamlSyntaxError } from '../../../main/api/machinery/codec/yaml-cursor.ts'
@@ -6,7 +7,7 @@ import { isObject, type JsonObject } from '../../../main/api/machinery/json-valu
 import { referenceTo } from '../../../main/explain/objects/object.ts'
 import { code, literal } from '../../../main/text/marked-text.ts'
 import { fieldRange } from './field-range.ts'
-import { charactersMax, inNamespace, objectsMax, type Manifest } from './manifest.ts'
+import { inNamespace, objectsMax, type Manifest } from './manifest.ts'
 
 /** Why a text cannot be sent. */
 export class ManifestError extends Error {
@@ -41,7 +42,7 @@ export function parseEdit(text: string, original: Manifest): Manifest {
 
 /** Returns each object with the start of its document. */
 function placedManifests(text: string): { readonly object: Manifest; readonly offset: number }[] {
-  if (text.length > charactersMax) throw new ManifestError('The manifest is larger than 3 MiB. Use kubectl apply.')
+  if (text.length > editableBytesMax) throw new ManifestError(`The manifest is larger than ${editableSizeText}. Use kubectl apply.`)
   const placed: { object: Manifest; offset: number }[] = []
   let end = 0
   try {

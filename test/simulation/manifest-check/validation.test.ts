@@ -1,4 +1,4 @@
-import { beforeAll, expect, test } from 'vitest'
+import { beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { stringify } from 'yaml'
 import type { ManifestMistake } from '../../../preload/contract/manifest-check.ts'
 import type { Cluster } from '../../../main/cluster/cluster.ts'
@@ -66,6 +66,7 @@ const queues = (maximum: number): string =>
             properties:
               tier: {type: string, default: basic}
               size: {type: integer, maximum: ${maximum}}
+              state: {type: string, enum: [already allocated]}
               zone:
                 type: string
                 pattern: '^[a-z]+$'
@@ -165,6 +166,11 @@ test.each<[string, string, string[]]>([
     `${service('b', 'nodePort: 30081')}---\n${service('a', 'nodePort: 30080')}`,
     ['error invalid: nodePort: 30080'],
   ],
+  [
+    'another error that has the words and the number of a node port in use',
+    `${service('front', 'nodePort: 30081')}---\n${queue('a', 1)}  state: '30080'\n`,
+    ["error invalid: state: '30080'"],
+  ],
   ["nothing for a Service's own node port", service('front', 'nodePort: 30080'), []],
   ['a node port that only a dry run accepts', service('a', 'nodePort: 80'), ['warning invalid: nodePort: 80']],
   ['a changed selector', deployment('web').replaceAll('app: web', 'app: x'), ['error immutable: app: x']],
@@ -252,6 +258,26 @@ test('no value makes a check throw', () => {
       }
   }
 }, 120_000)
+
+test('a fault in a rule is reported, and the other objects are still checked', () => {
+  const state = clusterStateOf(lab.cluster, labSnapshot(lab.cluster))
+  const fault = new Error('a rule is broken')
+  const list = state.snapshot.list.bind(state.snapshot)
+  const broken = vi.spyOn(state.snapshot, 'list').mockImplementation((kind, namespace) => {
+    if (kind === 'LimitRange') throw fault
+    return list(kind, namespace)
+  })
+  onTestFinished(() => broken.mockRestore())
+  const undecodable = object('v1 ConfigMap', 'name: a', 'data: [a]')
+  const text = [pod('name: a'), undecodable, service('a', 'nodePort: 30080')].join('---\n')
+  const faults: unknown[] = []
+
+  const found = checkManifest(state, { text, namespace: 'default' }, (error) => faults.push(error))
+
+  expect(faults).toEqual([fault])
+  expect(found.map(({ type }) => type)).toEqual(['wrong-type', 'invalid'])
+  expect(() => checkManifest(state, { text, namespace: 'default' })).toThrow(fault)
+})
 
 test('a run with checks has the digest of a run without', async () => {
   const texts = [...installed, repairable, service('other', ''), pod('generateName: a-'), queue('large', 5, 'south')]

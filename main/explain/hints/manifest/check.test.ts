@@ -3,8 +3,9 @@ import type { ManifestMistake } from '../../../../preload/contract/manifest-chec
 import { parseYamlDocuments } from '../../../api/machinery/codec/yaml.ts'
 import { Random } from '../../../kernel/random.ts'
 import { deploymentText, emptyCluster, fixed } from '../testing/editor-texts.ts'
-import { checkManifest, mistakesMax } from './check.ts'
+import { checkManifest } from './check.ts'
 import { documentsOf, manifestBytesMax } from './manifests.ts'
+import { mistakesMax } from './mistake.ts'
 import { limitedSearch } from './mistakes.ts'
 
 const cluster = emptyCluster()

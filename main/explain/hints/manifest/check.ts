@@ -7,14 +7,13 @@ import { objectOf } from '../base/resource-objects.ts'
 import { examine, objectsIn, type Document } from './document.ts'
 import type { LayoutSearch } from './layout.ts'
 import { documentsOf, manifestBytesMax, nameIn, namespaceOf, yamlSeparator } from './manifests.ts'
-import type { Mistake } from './mistake.ts'
+import { mistakesMax, type Mistake } from './mistake.ts'
 import { limitedSearch, mistakesIn, syntaxMistake, type Examination } from './mistakes.ts'
 import { RepairedDocument } from './repairs.ts'
-import { invalidMistakes } from './validate.ts'
+import { invalidMistakes, type OnFault } from './validate.ts'
 
 type Question = ManifestCalls['manifest.check']['argument']
 
-export const mistakesMax = 50
 /** Each round of repairs parses the document again, so a very long one gets fewer. */
 const roundsFor = ({ lines }: Document): number => Math.max(2, Math.min(20, 40_000 / lines.length))
 
@@ -93,7 +92,7 @@ function storedCopy({ snapshot }: ClusterState, object: Document, namespace: str
   return stored ? [examine(kinds, [JSON.stringify(stored)])] : []
 }
 
-function* manifestMistakes(cluster: ClusterState, question: Question): Generator<ManifestMistake> {
+function* manifestMistakes(cluster: ClusterState, question: Question, onFault?: OnFault): Generator<ManifestMistake> {
   const base = documentsOf(cluster, '-', question.base ?? '').flatMap(objectsIn)
   const search = limitedSearch()
   const sending = { namespace: question.namespace, base }
@@ -105,7 +104,7 @@ function* manifestMistakes(cluster: ClusterState, question: Question): Generator
       mistakesIn(current, { cluster, search, base: live, isNew }),
     )
     for (const object of objectsIn(copy.current)) {
-      const invalid = isRead ? invalidMistakes(cluster, object, sending, others) : []
+      const invalid = isRead ? invalidMistakes(cluster, object, sending, others, onFault) : []
       const layout = layoutBehind(copy.current, invalid, search)
       for (const each of layout ? [worded(layout)] : invalid) yield inOriginal(copy, each)
       others.push(object)
@@ -124,7 +123,8 @@ function placed(text: string, mistake: ManifestMistake): ManifestMistake {
   return { ...mistake, from, to: Math.min(Math.max(mistake.to, from + 1), lineEnd), fix }
 }
 
-export function checkManifest(cluster: ClusterState, question: Question): ManifestMistake[] {
+/** `onFault` gets what a validation rule throws, and the other objects are still checked. Without it, the check throws. */
+export function checkManifest(cluster: ClusterState, question: Question, onFault?: OnFault): ManifestMistake[] {
   const { text, base = '', syntaxOnly } = question
   if (Math.max(text.length, base.length) > manifestBytesMax) {
     const sentence = `This text is over ${manifestBytesMax / 1024} KiB, so it is not checked. Split it to have each part checked.`
@@ -132,7 +132,7 @@ export function checkManifest(cluster: ClusterState, question: Question): Manife
     return [{ from: 0, to, type: 'syntax', severity: 'warning', topic: 'syntax', text: sentence }]
   }
   const found = new Map<number, ManifestMistake>()
-  for (const each of syntaxOnly ? yamlMistakes(cluster, text) : manifestMistakes(cluster, question)) {
+  for (const each of syntaxOnly ? yamlMistakes(cluster, text) : manifestMistakes(cluster, question, onFault)) {
     const mistake = placed(text, each)
     const first = found.get(mistake.from)
     if (!first || (first.severity === 'warning' && mistake.severity === 'error')) found.set(mistake.from, mistake)

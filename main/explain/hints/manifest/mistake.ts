@@ -16,3 +16,6 @@ export interface Mistake extends LineAdvice, TextRange, Pick<ManifestMistake, 't
   /** One of several possible fixes. It is never offered, but lets the search for further mistakes go on. */
   readonly guess?: readonly TextEdit[] | undefined
 }
+
+/** For one check of a text. */
+export const mistakesMax = 50

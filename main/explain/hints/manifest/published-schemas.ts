@@ -6,14 +6,15 @@ import { anyShape, builtInShape, type Shape } from '../base/shape.ts'
 
 export type OpenApi = ConstructorParameters<typeof Schemas>[0]
 
+/** Go writes an empty list as null. */
 export interface Discovery {
   readonly resources?: readonly {
     readonly name: string
     readonly singularName?: string
     readonly kind: string
     readonly namespaced: boolean
-    readonly verbs?: readonly string[]
-  }[]
+    readonly verbs?: readonly string[] | null
+  }[] | null
 }
 
 interface Published extends Schema {
@@ -50,14 +51,14 @@ function publishedShape(schemas: Schemas, given: Schema | undefined): Shape {
 
 export function publishedResources(
   apiVersion: string,
-  { resources = [] }: Discovery,
+  { resources }: Discovery,
   document: OpenApi,
 ): DiscoveredResource[] {
   const schemas = new Schemas(document)
   const [version = '', group = ''] = apiVersion.split('/').reverse()
-  return resources
+  return (resources ?? [])
     .filter(({ name }) => !name.includes('/'))
-    .map(({ name: plural, singularName, kind, namespaced, verbs = [] }) => ({
+    .map(({ name: plural, singularName, kind, namespaced, verbs }) => ({
       group,
       version,
       kind,
@@ -66,7 +67,7 @@ export function publishedResources(
       shortNames: [],
       categories: [],
       namespaced,
-      verbs,
+      verbs: verbs ?? [],
       subresources: [],
       shape: () => publishedShape(schemas, schemas.ofKind(group, version, kind)),
     }))

@@ -6,6 +6,7 @@ import { denialReasonIn } from '../../diagnosis/rules/failure-messages.ts'
 import { code, plain } from '../base/advice.ts'
 import type { ClusterState } from '../base/cluster-state.ts'
 import { entryNear, type Document } from './document.ts'
+import { stepsOf } from './invalid.ts'
 import { policyPointer, type RefusedField } from './refusal-texts.ts'
 
 export type Denial = Extract<AdmissionRefusal, { reason: 'policy' | 'webhook-denied' | 'webhook-failed' }>
@@ -34,7 +35,7 @@ function fieldNamedIn(document: Document, text: string): string | undefined {
         .replaceAll('~1', '/'),
     ),
   ]
-  const depthOf = (field: string): number => entryNear(document, field)?.path.length ?? 0
+  const depthOf = (field: string): number => stepsOf(entryNear(document, field)?.path ?? '').length
   return fields.filter(depthOf).sort((a, b) => depthOf(b) - depthOf(a))[0]
 }
 

@@ -87,8 +87,10 @@ export const createNamespaceText = (namespace: string): Prose =>
 /** Says what a user may not do, in one sentence. */
 export function notAllowedText(user: string, request: Omit<AccessRequest, 'group' | 'name'>): Prose {
   const { verb, resource, subresource, namespace, isResource, path } = request
-  const what = isResource ? [resource, subresource].filter(Boolean).join('/') : path
-  return prose`${code(user)} is not allowed to ${plain(verb)} ${code(what)} ${namespace ? prose`in namespace ${code(namespace)}` : 'across the cluster'}`
+  const refused = prose`${code(user)} is not allowed to ${plain(verb)}`
+  if (!isResource) return prose`${refused} ${code(path)}`
+  const what = [resource, subresource].filter(Boolean).join('/')
+  return prose`${refused} ${code(what)} ${namespace ? prose`in namespace ${code(namespace)}` : 'across the cluster'}`
 }
 
 /** Explains a Service's field whose node port or cluster IP another Service has. Allocators have no typed error. */

@@ -2,16 +2,19 @@
 import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import type { ManifestMistake, TextRange } from '../../../../preload/contract/manifest-check.ts'
 import type { Kind } from '../../../api/kinds/kind.ts'
+import { DecodeError } from '../../../api/machinery/codec/json.ts'
 import type { FieldError } from '../../../api/machinery/field-error.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { portsOf } from '../../../control-plane/apiserver/allocation/node-port-selection.ts'
 import { joined, prose, withFullStop, type Prose } from '../../../text/marked-text.ts'
+import { isAllocatedIn } from '../../diagnosis/rules/failure-messages.ts'
 import { code, plain } from '../base/advice.ts'
 import type { ClusterState, DiscoveredResource } from '../base/cluster-state.ts'
 import { servedKind, validate } from '../base/validation.ts'
 import type { Document } from './document.ts'
 import { explainError, immutableFields, immutableText, updateOnlyTest, type InvalidField } from './invalid.ts'
 import { nameIn, namespaceOf } from './manifests.ts'
+import { mistakesMax } from './mistake.ts'
 import { keyRange, rangeOf, scalarFix, valueRange } from './ranges.ts'
 import { completionIn, mutatorOf, portRangeErrors } from './validate-admission.ts'
 import { rootCauses, type ErrorCause } from './validate-causes.ts'
@@ -20,7 +23,6 @@ import { identityOf, requestFor, type SentObject, type Sending } from './validat
 
 /** Explaining an error can take another validation, so these limits keep a check linear. */
 const errorsMax = 200
-const mistakesMax = 50
 const changesMax = 10
 
 const stateRule = 'The API server would refuse this, because of what is already in the cluster.'
@@ -76,7 +78,7 @@ function portDoubt(
     portsOf(
       snapshot.get('Service', String(nameIn(other)), namespaceOf(other, sending.namespace)) ?? undefined,
     ).includes(Number(badValue))
-  return detail.includes('already allocated') && others.some(holdsPort) ? afterApplying('Service') : undefined
+  return isAllocatedIn(detail) && others.some(holdsPort) ? afterApplying('Service') : undefined
 }
 
 function mistakesIn(
@@ -139,18 +141,23 @@ function mistakesIn(
   })
 }
 
+export type OnFault = (error: unknown) => void
+
 /** `others` are the objects in front of it in the text, which kubectl applies first. */
 export function invalidMistakes(
   cluster: ClusterState,
   document: Document,
   sending: Sending,
   others: readonly Document[],
+  onFault?: OnFault,
 ): ManifestMistake[] {
   try {
     return document.resource ? mistakesIn(cluster, document, document.resource, sending, others) : []
-  } catch {
-    // A value that does not decode is the schema's mistake. On other half-written objects, a rule or a plugin may
-    // throw as it would in the server, and the rest of the text must still be checked.
+  } catch (error) {
+    // A value that does not decode is the schema's mistake.
+    if (error instanceof DecodeError) return []
+    if (!onFault) throw error
+    onFault(error)
     return []
   }
 }

@@ -1,6 +1,8 @@
-import { byteOrderMark } from './text-file.ts'
+import { byteOrderMark } from '../../../kernel/text-file.ts'
 
+/** For a file, and for a manifest that is typed into the Editor. */
 export const editableBytesMax = 3 * 1_048_576
+export const editableSizeText = `${editableBytesMax / 1_048_576} MiB`
 
 /** The Editor cannot take a file. The message gives the cause, but not the file's name. */
 export class NotEditableError extends Error {}
@@ -13,7 +15,7 @@ export interface EditableText {
 }
 
 export function requireEditableSize(size: number): void {
-  if (size > editableBytesMax) throw new NotEditableError('the editor handles files up to 3 MiB')
+  if (size > editableBytesMax) throw new NotEditableError(`the editor handles files up to ${editableSizeText}`)
 }
 
 /** Decodes a file for the Editor. Throws NotEditableError unless it is UTF-8 or UTF-16 text. */
