@@ -45,6 +45,18 @@ function compare(name: string, run: (random: Random) => AsyncIterable<number>): 
   })
 }
 
+test('metadata of the wrong type is refused', async () => {
+  const codes: number[] = []
+  for (const wrong of [{ annotations: ['a'] }, { resourceVersion: 5 }, { namespace: false }]) {
+    const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'typed', ...wrong } }
+    const collection = '/api/v1/namespaces/default/configmaps'
+    codes.push(await pair.send('POST', collection + dryRun, body))
+    codes.push(await pair.send('PATCH', `${collection}/typed${dryRun}&fieldManager=a`, body, 'apply-patch+yaml'))
+  }
+  expect(pair.takeDifferences()).toEqual([])
+  expect(Math.min(...codes)).toBeGreaterThanOrEqual(400)
+})
+
 compare('pairs of related settings in a pod and in a template', async function* (random) {
   for (const settings of Object.values(podSettings).flatMap(pairsOf))
     for (const kind of ['Pod', random.pick(workloadKinds.slice(1))]) yield create(workload(kind, ...settings))

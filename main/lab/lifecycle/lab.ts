@@ -13,7 +13,6 @@ import type { FramePort, LabFrame, PortState, WindowFrame } from '../../../prelo
 import type { LabState } from '../../../preload/contract/lab.ts'
 import type { BranchProgress, ExactMoment } from '../../../preload/contract/moment.ts'
 import { missingOn } from '../../../preload/contract/hosts.ts'
-import { code } from '../../text/marked-text.ts'
 import { BranchError } from '../errors/branch-error.ts'
 import { explainDiskFull } from '../errors/disk-full.ts'
 import { promoteThread, sendReplayTarget, startThread } from './cluster-thread.ts'

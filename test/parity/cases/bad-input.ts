@@ -1,6 +1,7 @@
 import { quietly, withInput, type ParityCase } from '../parity-case.ts'
 
 const pod = 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\n'
+const configMap = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: typed\n'
 const bad: Readonly<Record<string, string>> = {
   'indent.yaml': 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\n   x: b\n',
   'tab.yaml': 'apiVersion: v1\nkind: Pod\nmetadata:\n\tname: a\n',
@@ -32,6 +33,10 @@ const bad: Readonly<Record<string, string>> = {
   'selector.yaml':
     'apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: d\nspec:\n  selector:\n    matchLabels: {a: b}\n  template:\n    metadata:\n      labels: {a: c}\n    spec:\n      containers:\n      - name: x\n        image: nginx\n',
   'bad-label.yaml': 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: l\n  labels:\n    "a b": c\n',
+  'annotation-list.yaml': `${configMap}  annotations: [a]\n`,
+  'version-number.yaml': `${configMap}  resourceVersion: 5\n`,
+  'namespace-boolean.yaml': `${configMap}  namespace: no\n`,
+  'label-number.yaml': `${configMap}  labels: {a: 1}\n---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: after}\n`,
   'bad-port.yaml': 'apiVersion: v1\nkind: Service\nmetadata:\n  name: s\nspec:\n  ports:\n  - port: 99999\n',
 }
 

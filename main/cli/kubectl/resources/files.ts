@@ -1,4 +1,6 @@
 import { DecodeError } from '../../../api/machinery/codec/json.ts'
+import { decodeTyped } from '../../../api/machinery/codec/typed.ts'
+import { mustSchemaOf } from '../../../api/machinery/schema.ts'
 import { fileLines } from '../../common/file-text.ts'
 import { documentsOf } from './documents.ts'
 import { expandPattern } from './file-pattern.ts'
@@ -78,10 +80,15 @@ export async function* parseSource(
     text = fileLines(bytes, name)
     for await (const value of documentsOf(text, pace)) {
       if (value === null || value === undefined) continue
+      const problem = validate && typeProblem(value)
+      if (problem)
+        throw new CliError(
+          `error validating "${name}": error validating data: ${problem}; if you choose to ignore these errors, turn validation off with --validate=false`,
+        )
       try {
-        yield* objectsOf(value, name, validate)
+        yield* objectsOf(value, name)
       } catch (error) {
-        if (!skip || validate || !(error instanceof CliError)) throw error
+        if (!skip || !(error instanceof CliError)) throw error
         skip(error)
       }
     }
@@ -99,14 +106,9 @@ export function typeProblem(value: unknown): string | undefined {
   return missing.length > 1 ? `[${missing.join(', ')}]` : missing[0]
 }
 
-function* objectsOf(value: unknown, source: string, validate: boolean): Generator<FileObject> {
+function* objectsOf(value: unknown, source: string, isItem = false): Generator<FileObject> {
   const isMap = typeof value === 'object' && value !== null && !Array.isArray(value)
   const object = value as KubeObject & Record<string, unknown>
-  const problem = validate && typeProblem(value)
-  if (problem)
-    throw new CliError(
-      `error validating "${source}": error validating data: ${problem}; if you choose to ignore these errors, turn validation off with --validate=false`,
-    )
   if (!isMap)
     throw new CliError(
       `unable to decode "${source}": json: cannot unmarshal ${Array.isArray(value) ? 'array' : typeof value} into Go value of type unstructured.detector`,
@@ -117,11 +119,12 @@ function* objectsOf(value: unknown, source: string, validate: boolean): Generato
     throw new CliError(`unable to decode "${source}": Object 'apiVersion' is missing in '${compactJson(object)}'`)
   if (typeof object.apiVersion !== 'string')
     throw mismatch(source, object.apiVersion, 'metadataOnlyObject.TypeMeta.apiVersion', 'string')
+  if (!isItem) checkMetadata({ object, source })
   if (object.kind.endsWith('List') && Array.isArray(object.items)) {
     // The items of a typed list from the API, such as a PodList, have no kind field.
     const type = { apiVersion: object.apiVersion, kind: object.kind.slice(0, -'List'.length) }
     for (const item of object.items as (KubeObject | null)[])
-      yield* objectsOf(item && type.kind && !item.kind && !item.apiVersion ? { ...item, ...type } : item, source, false)
+      yield* objectsOf(item && type.kind && !item.kind && !item.apiVersion ? { ...item, ...type } : item, source, true)
     return
   }
   yield { object, source }
@@ -134,14 +137,14 @@ function mismatch(source: string, value: unknown, field: string, goType: string)
   )
 }
 
-/** For an object that no API server will check. Throws CliError. */
+/** kubectl decodes each document's metadata, but leaves that of a List's items to the API server. Throws CliError. */
 export function checkMetadata({ object, source }: FileObject): void {
   const metadata: unknown = object.metadata ?? {}
   if (!isObject(metadata)) throw mismatch(source, metadata, 'metadataOnlyObject.metadata', 'v1.ObjectMeta')
-  for (const name of ['annotations', 'labels']) {
-    const map = metadata[name] ?? {}
-    if (!isObject(map)) throw mismatch(source, map, `ObjectMeta.metadata.${name}`, 'map[string]string')
-    const wrong = Object.values(map).find((value) => value !== null && typeof value !== 'string')
-    if (wrong !== undefined) throw mismatch(source, wrong, `ObjectMeta.metadata.${name}`, 'string')
+  try {
+    // Any kind would do: it only gives the error its path.
+    decodeTyped({ metadata }, mustSchemaOf('io.k8s.api.core.v1.ConfigMap'))
+  } catch (error) {
+    throw error instanceof DecodeError ? new CliError(`unable to decode "${source}": ${error.message}`) : error
   }
 }
