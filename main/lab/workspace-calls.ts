@@ -3,7 +3,12 @@ import { BridgeError } from '../../preload/contract/bridge.ts'
 import type { LabServices } from '../../preload/contract/services.ts'
 import type { WorkspaceCalls } from '../../preload/contract/workspace.ts'
 import { WorkspaceFolder, workspaceLimits } from '../cluster/console/workspace-folder.node.ts'
-import { editableBytesMax, editableText, requireUnchanged, type EditableText } from '../api/machinery/codec/editable-text.ts'
+import {
+  editableBytesMax,
+  editableText,
+  requireUnchanged,
+  type EditableText,
+} from '../api/machinery/codec/editable-text.ts'
 
 /** The editor's access to the workspace, under the same rules as the node's mount. */
 export function workspaceCalls(root: () => string): Pick<LabServices['calls'], keyof WorkspaceCalls> {

@@ -33,13 +33,24 @@ const topics = 'preload/contract/topics'
 const failures = 'preload/contract/object-failure.ts'
 /** The type of a sentence, and its marks. It imports nothing. */
 const markedText = 'main/text/marked-text.ts'
+/** Turns a clause into a sentence. It imports only `markedText`. */
+const letterCase = 'preload/contract/letter-case.ts'
 /** What a terminal's output means. */
 const terminalMarks = [
   'preload/contract/terminal-marks.ts',
   'preload/contract/shell-kubeconfig.ts',
   'main/text/marked-output.ts',
 ]
-const base = ['main/kernel', 'main/api/machinery', 'main/api/generated', topics, failures, markedText, ...terminalMarks]
+const base = [
+  'main/kernel',
+  'main/api/machinery',
+  'main/api/generated',
+  topics,
+  failures,
+  markedText,
+  letterCase,
+  ...terminalMarks,
+]
 const api = [...base, 'main/api/kinds', 'main/api/client', 'main/api/cel', 'main/api/workloads']
 /** The parts of the API that the window may import too. */
 const apiDeclarations = ['main/api/kinds', 'main/api/workloads', 'main/api/machinery', 'main/api/generated']
@@ -78,7 +89,15 @@ const addons = [
   'main/node/runtime/network-disks.ts',
   'main/programs',
 ]
-const nodeCommands = [...terminalMarks, 'main/kernel', 'main/api', 'main/node', 'main/programs', 'main/node-commands']
+const nodeCommands = [
+  ...terminalMarks,
+  markedText,
+  'main/kernel',
+  'main/api',
+  'main/node',
+  'main/programs',
+  'main/node-commands',
+]
 const simulation = [...nodeCommands, 'main/control-plane']
 /** What the rest of the product sees of the add-ons: never an add-on's folder. */
 const addonTable = ['shared/addon.ts', 'shared/installer.ts', 'shared/object-client.ts', 'table.ts'].map(

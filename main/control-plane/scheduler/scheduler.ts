@@ -43,7 +43,7 @@ import type { VolumeSources } from './volumes/volume-sources.ts'
 import { reportFailure } from '../../api/machinery/typed-failure.ts'
 import { victimsText } from '../../api/machinery/decision-reason.ts'
 import { emitDecision, type OwnDecision } from '../../api/machinery/component-record.ts'
-import { prose } from '../../text/marked-text.ts'
+import { unmarked } from '../../text/marked-text.ts'
 import { waitsForClaim, waitsForGates, waitsForNode, waitsForVictims } from './wait-decisions.ts'
 
 /** More than one, since a node can be cordoned or tainted before the pod's next attempt. */
@@ -412,7 +412,7 @@ export class Scheduler {
       this.#options.loop
         .stepOf(named(info))
         ?.explain(
-          prose`With priority ${info.priority}, it preempts ${victimsText({ preemption: more.preemption, nominatedNode }) ?? 'pods of lower priority'} on ${nominatedNode}.`,
+          `With priority ${info.priority}, it preempts ${unmarked(victimsText({ preemption: more.preemption, nominatedNode }) ?? 'pods of lower priority')} on ${nominatedNode}.`,
         )
     setOutcome({
       outcome,

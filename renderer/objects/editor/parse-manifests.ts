@@ -42,7 +42,8 @@ export function parseEdit(text: string, original: Manifest): Manifest {
 
 /** Returns each object with the start of its document. */
 function placedManifests(text: string): { readonly object: Manifest; readonly offset: number }[] {
-  if (text.length > editableBytesMax) throw new ManifestError(`The manifest is larger than ${editableSizeText}. Use kubectl apply.`)
+  if (text.length > editableBytesMax)
+    throw new ManifestError(`The manifest is larger than ${editableSizeText}. Use kubectl apply.`)
   const placed: { object: Manifest; offset: number }[] = []
   let end = 0
   try {

@@ -8,13 +8,15 @@ export type OpenApi = ConstructorParameters<typeof Schemas>[0]
 
 /** Go writes an empty list as null. */
 export interface Discovery {
-  readonly resources?: readonly {
-    readonly name: string
-    readonly singularName?: string
-    readonly kind: string
-    readonly namespaced: boolean
-    readonly verbs?: readonly string[] | null
-  }[] | null
+  readonly resources?:
+    | readonly {
+        readonly name: string
+        readonly singularName?: string
+        readonly kind: string
+        readonly namespaced: boolean
+        readonly verbs?: readonly string[] | null
+      }[]
+    | null
 }
 
 interface Published extends Schema {

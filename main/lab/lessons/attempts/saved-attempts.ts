@@ -6,6 +6,7 @@ import { savedLessonsMax } from '../../../../preload/contract/study.ts'
 import type { TrashEntry } from '../../../../preload/contract/trash.ts'
 import { recordingFolder } from '../../../cluster-thread/storage-layout.ts'
 import { removePathSync } from '../../../kernel/busy-files.node.ts'
+import type { Prose } from '../../../text/marked-text.ts'
 import { readTextFile } from '../../host/read-text-file.ts'
 import { bytesIn, movePathSync, privateFolders } from '../../store/folders.ts'
 import { writePrivate } from '../../store/lab-file.ts'
@@ -13,6 +14,7 @@ import { lockHolder, lockLab } from '../../store/lock.ts'
 import type { TrashLabel } from '../../store/trash-entry.ts'
 import { Trash } from '../../store/trash.ts'
 import type { Lesson } from '../format/lesson.ts'
+import { proseSchema } from '../runner/prose-schema.ts'
 import { outagesSchema } from '../runner/restore.ts'
 import { attemptsFolder } from './saved-folders.ts'
 
@@ -51,7 +53,7 @@ const page = v.object({
           text: v.string(),
           guard: v.optional(v.literal(true)),
           found: v.optional(v.string()),
-          marked: v.optional(v.string()),
+          marked: v.optional(proseSchema),
         }),
       ),
       remarks: v.optional(v.array(v.object({ text: v.string(), undo: v.string() }))),
@@ -91,7 +93,7 @@ const schema = v.object({
   session,
 })
 
-type DeepReadonly<T> = { readonly [K in keyof T]: DeepReadonly<T[K]> }
+type DeepReadonly<T> = T extends Prose ? T : { readonly [K in keyof T]: DeepReadonly<T[K]> }
 export type AttemptFile = DeepReadonly<Omit<v.InferOutput<typeof schema>, 'version'>>
 export type SavedAttempt = AttemptFile & { readonly folder: string }
 

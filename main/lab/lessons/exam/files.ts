@@ -4,6 +4,7 @@ import { examLevels, notesMax } from '../../../../preload/contract/exam.ts'
 import type { ClusterSpec } from '../../../cluster/spec/spec.ts'
 import { decodeTextStrictly } from '../../../kernel/text-file.ts'
 import { writePrivate } from '../../store/lab-file.ts'
+import { proseSchema } from '../runner/prose-schema.ts'
 import { outagesSchema } from '../runner/restore.ts'
 import { pictureSchema } from './picture-schema.ts'
 
@@ -24,7 +25,7 @@ const checks = list(
     passed: v.boolean(),
     guard: v.optional(v.boolean()),
     found: v.optional(v.string()),
-    marked: v.optional(v.string()),
+    marked: v.optional(proseSchema),
     picture: v.optional(pictureSchema),
     subjects: v.optional(list(v.string())),
   }),
