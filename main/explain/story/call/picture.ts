@@ -41,17 +41,16 @@ export function firstDifference(now: Sequence, earlier: Sequence): Difference | 
   return { decision, was: was ?? `to port ${before.call.calls[0]?.dialed?.port}` }
 }
 
-/** Rules fold before servers, a server that got a write folds last, and of each kind the farthest from the deciding column. */
+/** Rules fold before servers, and of each kind the farthest from the deciding column. The last one written to folds last. */
 function shownParties(
   { client, items, decisions }: Sequence,
   kept: readonly HopDecision[],
 ): { all: CallParty[]; shown: CallParty[] } {
   const all = [...new Set([client, ...items.map((item) => ('to' in item ? item.to : item.party))])]
   const centre = all.indexOf(kept[0]!.party)
-  const written = decisions.flatMap(({ call, party, words }) => (call.writes && words.type === 'answer' ? party : []))
+  const written = decisions.findLast(({ call, words }) => call.writes && words.type === 'answer')?.party
   const rank = (party: CallParty): number =>
-    all.length * (Number(party.type === 'rule') - Number(written.includes(party))) +
-    Math.abs(all.indexOf(party) - centre)
+    all.length * (Number(party.type === 'rule') - Number(party === written)) + Math.abs(all.indexOf(party) - centre)
   const folded = all
     .filter((party) => party !== client && !kept.some((each) => each.party === party))
     .sort((a, b) => rank(b) - rank(a))
