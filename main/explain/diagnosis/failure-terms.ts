@@ -5,6 +5,9 @@ import { present } from './present.ts'
 import { errorsOf } from './rules/last-error.ts'
 import type { Snapshot } from './snapshot.ts'
 
+/** The sources of evidence that quote a message. The others quote the spec, which any edit would match. */
+const reporters = /^(Event|Condition|Container state|Termination message|Status|Symptom|Rule|Error$)/
+
 function calledIn(failure: CallFailure): (string | undefined)[] {
   const ports = 'dialed' in failure ? [failure.dialed.port, failure.destination.port].map(String) : []
   if (failure.type === 'http') return [...ports, failure.host, failure.path, failure.serverError]
@@ -27,8 +30,6 @@ export function valuesOf({ values = [], suspects = [], call, refusal, missing, i
 
 /** Lists what Kubernetes and the program reported about a failure. */
 export function reportsOf(finding: Finding, snapshot: Snapshot): string[] {
-  const reported = finding.evidence.filter(({ source }) =>
-    /^(Event|Condition|Container state|Symptom|Rule|Error$)/.test(source),
-  )
+  const reported = finding.evidence.filter(({ source }) => reporters.test(source))
   return [...reported.map(({ text }) => text), ...errorsOf(finding, snapshot)]
 }

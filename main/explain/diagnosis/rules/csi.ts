@@ -169,6 +169,7 @@ function driverCause(
     // Pods and attachments meet a missing driver at different steps, and it is one fault.
     ...(lacksPlugin && { code: 'mount' }),
     origin: isGone || !pod ? object : pod,
+    values: [driver],
     cause: isGone
       ? prose`${fault}, because ${titleOf(involved)} was deleted.`
       : prose`${fault}, although ${titleOf(involved)} is running. ${own.cause}`,
