@@ -106,7 +106,7 @@ main/control-plane/controllers: >
   lesson/tasks/workload-kinds lesson/tour/{05-controllers,11-workloads}
 main/control-plane/controllers/certificate-signing-request: simulation/kubelet/kubelet-certificates lesson/tasks/user-access
 main/control-plane/controllers/cron-job: lesson/tasks/scheduled-job lesson/exam/batch-work simulation/stories/repairs
-main/control-plane/controllers/deployment: simulation/stories/{commands,board} lesson/**/*{rollout,rolling}*
+main/control-plane/controllers/deployment: simulation/stories/{commands,board,seeded-rollouts} lesson/**/*{rollout,rolling}*
 main/control-plane/controllers/disruption: lesson/**/*{disruption,drain,maintenance}*
 main/control-plane/controllers/horizontal-pod-autoscaler: >
   simulation/api-server/servers-in-pods lesson/tasks/autoscale lesson/exam/elastic-service lesson/incidents/overload

@@ -44,7 +44,7 @@ export function storySnapshots(cluster: Cluster): Snapshots {
   const { load, observer, timeline, pastProblems } = cluster
   return {
     versions: versionReader(timeline, load.objects),
-    traffic: ({ from, until }) => load.results({ from, to: until }),
+    traffic: ({ from, until }) => load.sentDuring(from, until),
     blamedFor: (finding) => observer.log.blamedFor(finding),
     endedProblem: (story) => pastProblems?.find((fault) => isCausedBy(fault, story)),
     present: () => labSnapshot(cluster),

@@ -197,6 +197,21 @@ export interface TrafficResults {
   readonly seconds: readonly TrafficSecond[]
 }
 
+/** Requests with one result that were sent in a row, `stepMs` apart. An `open` request has not ended yet. */
+export interface SentStretch {
+  /** When the first was sent. */
+  readonly from: number
+  readonly stepMs: number
+  readonly count: number
+  readonly result: 'ok' | 'failed' | 'open'
+}
+
+/** A run, as a story reads it. */
+export interface SentTraffic extends Pick<TrafficResults, 'run' | 'summary'> {
+  /** Lists the requests that were sent in [from, until), oldest first. */
+  readonly sentIn: (from: number, until: number) => readonly SentStretch[]
+}
+
 export interface TrafficRunState {
   readonly run: TrafficRun
   /** From the start to the last whole second. */

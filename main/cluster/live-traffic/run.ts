@@ -4,6 +4,7 @@ import type { Clients } from './clients.ts'
 import { Results } from './results.ts'
 import { Score } from './score.ts'
 import { isLost, sendRequest, type Sender } from './send-request.ts'
+import { SentLog } from './sent-log.ts'
 import type { Outcome } from './summary.ts'
 import { urlOf } from './targets.ts'
 
@@ -24,6 +25,7 @@ const noClient: Outcome = {
 export class Run {
   readonly id: number
   readonly results: Results
+  readonly sent = new SentLog()
   readonly startedAt: number
   stoppedAt: number | undefined
   inFlight = 0
@@ -100,11 +102,16 @@ export class Run {
     }
     this.#after(1000 / this.rate, () => this.#tick())
     const client = this.#clients.next()
-    if (!client) return this.#count(noClient, 0)
+    const end = this.sent.add(now, 1000 / this.rate)
+    if (!client) {
+      end('failed')
+      return this.#count(noClient, 0)
+    }
     this.inFlight++
     void sendRequest(this.#sender, client).then((outcome) => {
       this.inFlight--
-      if (isLost(client, this.#sender)) return
+      if (isLost(client, this.#sender)) return end('unseen')
+      end(outcome.failure ? 'failed' : 'ok')
       this.#count(outcome, this.#kernel.now() - now)
     })
   }

@@ -85,9 +85,7 @@ function tellRecords(history: History, selection: Selection, query: StoryQuery, 
 
   const start = command?.startedAt ?? records[0]?.time ?? 0
   const now = Math.min(at, history.now())
-  const until =
-    outcome.verdict.type === 'waiting' ? now : (events.findLast(({ weight }) => weight === 'main')?.time ?? start)
-  const requests = command && snapshots ? requestCourses(events, { from: start, until }, now, snapshots) : []
+  const requests = command && snapshots ? requestCourses(outcome, path, { from: start, until: now }, snapshots) : []
   const { outcome: worded, cited } = wordedOutcome(outcome, requests, diagnoses)
   const summary = aside.length > 0 ? asideText(aside, outcome) : ''
 
@@ -112,12 +110,11 @@ function tellRecords(history: History, selection: Selection, query: StoryQuery, 
   })
   const chapters =
     command?.origin === 'command' ? withCommand(main.map(shortened), command, selection, at) : main.map(shortened)
-  const folded = new Map(main.map(({ chapter, section }) => [chapter.key, section]))
+  const folded = new Map(main.map((each) => [each.chapter.key, each]))
   const drawn = {
     chapters,
     folded,
     outcome,
-    lead,
     start,
     now,
     requests,

@@ -10,30 +10,40 @@ const slackMs = 500
 const isReady = (pod: ApiObject | undefined): boolean =>
   pod?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false
 
+const isRunning = (pod: ApiObject | undefined): boolean => pod?.status?.phase === 'Running'
+
 /** The version that each verb stands for. */
-const happenings: Readonly<Record<string, (version: Version) => boolean>> = {
+const happenings = {
   create: ({ previous }) => !previous,
   delete: ({ object, previous }) =>
     !object || (!previous?.metadata.deletionTimestamp && !!object.metadata.deletionTimestamp),
+  bind: ({ object, previous }) => !!object?.spec.nodeName && !previous?.spec.nodeName,
+  run: ({ object, previous }) => isRunning(object) && !isRunning(previous),
   start: ({ object, previous }) => isReady(object) && !isReady(previous),
   stop: ({ object }) => !object,
   complete: ({ object, previous }) => object?.status?.phase === 'Succeeded' && previous?.status?.phase !== 'Succeeded',
-}
+} satisfies Record<string, (version: Version) => boolean>
 
-/** When it first happened to each of the chapter's pods, during the chapter. */
-function timesOf({ steps }: Chapter, verb: string, api: ApiHistory, except: readonly string[] = []): number[] {
+export type Happening = keyof typeof happenings
+
+/** Finds the chapter's pods to which it happened during the chapter, and when it first did. */
+export function podsThat(verb: Happening, { steps }: Chapter, api: ApiHistory): { pod: string; time: number }[] {
   const from = Math.min(
     ...steps.map(({ time, until }) => Math.min(time, until)),
     ...steps.map(({ focus }) => focus.time),
   )
-  const pods = new Set(
-    steps.flatMap(({ about }) => about).filter((key) => key.startsWith('Pod/') && !except.includes(key)),
-  )
+  const pods = new Set(steps.flatMap(({ about }) => about).filter((key) => key.startsWith('Pod/')))
   const until = Math.max(...steps.map((step) => step.until))
   const isOwn = (version: Version): boolean =>
-    version.time >= from - slackMs && version.time <= until + slackMs && happenings[verb]!(version)
-  return [...pods].flatMap((key) => api.of(key).find(isOwn)?.time ?? [])
+    version.time >= from - slackMs && version.time <= until + slackMs && happenings[verb](version)
+  return [...pods].flatMap((pod) => {
+    const version = api.of(pod).find(isOwn)
+    return version ? { pod, time: version.time } : []
+  })
 }
+
+const timesOf = (chapter: Chapter, verb: string, api: ApiHistory, except: readonly string[] = []): number[] =>
+  podsThat(verb as Happening, chapter, api).flatMap(({ pod, time }) => (except.includes(pod) ? [] : time))
 
 export function judgeCounts(story: Story, api: ApiHistory, check: Check): void {
   for (const chapter of allChapters(story)) {

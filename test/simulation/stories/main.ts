@@ -1,5 +1,6 @@
-/** Judges lessons, given by id, and seeded faults, given as numbers. Without arguments, it judges every lesson. */
+/** Judges lessons by id, seeded faults by number, and seeded rollouts as `r7`. Without arguments, it judges every lesson. */
 import { builtInIds, builtInLesson, examTaskIds } from '../../../main/lab/lessons/format/catalogue.ts'
+import { judgeRollouts } from './generated-rollouts.ts'
 import { judgeFaults } from './runs.ts'
 import { playSolution } from '../../lessons/played-solution.ts'
 import type { Verdict } from './story-judge.ts'
@@ -9,8 +10,14 @@ async function judgeLesson(id: string): Promise<Verdict> {
   return { ...stories!, faults: [...stories!.faults, ...falseHints.map((hint) => `hint: ${hint}`)] }
 }
 
+function judgeNamed(name: string): Promise<Verdict> {
+  if (/^r\d+$/.test(name)) return judgeRollouts(Number(name.slice(1)))
+  return /^\d+$/.test(name) ? judgeFaults(Number(name), 12) : judgeLesson(name)
+}
+
 const claims = {
   order: 0,
+  number: 0,
   count: 0,
   wait: 0,
   state: 0,
@@ -25,8 +32,7 @@ const lengths: number[] = []
 let faultCount = 0
 const given = process.argv.slice(2)
 for (const name of given.length > 0 ? given : [...builtInIds(), ...examTaskIds()]) {
-  const run = /^\d+$/.test(name) ? judgeFaults(Number(name), 12) : judgeLesson(name)
-  const verdict = await run.catch((error: Error) => void console.log(name, 'could not run:', error.stack))
+  const verdict = await judgeNamed(name).catch((error: Error) => void console.log(name, 'could not run:', error.stack))
   faultCount += verdict?.faults.length ?? 1
   if (!verdict) continue
   for (const kind of Object.keys(claims)) claims[kind] += verdict.claims[kind]

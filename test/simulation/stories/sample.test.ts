@@ -10,7 +10,7 @@ test('a lesson’s and two faults’ stories agree with the API’s history', as
   expect(verdicts.flatMap(({ faults }) => faults)).toEqual([])
   // Only some stories have a count or a named wait. The transcripts have many counts.
   for (const { claims } of verdicts)
-    for (const kind of ['order', 'state', 'end', 'outcome', 'picture', 'countdown', 'legibility'] as const)
+    for (const kind of ['order', 'number', 'state', 'end', 'outcome', 'picture', 'countdown', 'legibility'] as const)
       expect(claims[kind], kind).toBeGreaterThan(0)
   expect(verdicts[1]!.claims.wait).toBeGreaterThan(0)
 })

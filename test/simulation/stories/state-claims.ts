@@ -5,12 +5,14 @@ import type { BoardRow, BoardState } from '../../../preload/contract/storyboard.
 import type { ApiHistory } from './api-history.ts'
 import type { MachineHistory, MachineState } from './machine-history.ts'
 import { claimOf, isReady, sharedClaimOf, sightOf, sliceKeysOf } from './object-truths.ts'
+import { faultOfRequests, type RequestHistory } from './request-claims.ts'
 import type { Check } from './wait-claims.ts'
 
 export interface Records {
   readonly cluster: Cluster
   readonly api: ApiHistory
   readonly machines: MachineHistory
+  readonly requests: RequestHistory
 }
 
 interface Period {
@@ -162,18 +164,13 @@ const judgeRelease: RowJudge = (text, { from }, _row, { api }) => {
   return labels.some((each) => each?.version === version && each.status === status) ? '' : 'Helm stored no such record'
 }
 
-/** Requests are counted in the second in which they end. */
-const judgeRequests: RowJudge = (text, { from, until }, { key }, { cluster }) => {
-  const run = cluster.load.results().find(({ run }) => key === `requests ${run.id}`)
-  if (!run) return undefined
-  const failedIn = (begin: number, end: number): number =>
-    run.seconds.reduce((sum, { time, failed }) => (time >= begin && time + 1_000 <= end ? sum + failed : sum), 0)
-  if (text === 'all succeed' || text === 'no failure counted')
-    return failedIn(from, until - 1_000) === 0 ? '' : `${failedIn(from, until - 1_000)} failed`
-  const claimed = /^(\d+) of/.exec(text)?.[1]
-  // A count starts with the second in which its state begins, even if requests already failed before the story.
-  const failed = failedIn(from - (claimed ? 1_000 : 2_000), until + 1_000)
-  return (claimed ? failed === Number(claimed) : failed > 0) ? '' : `${failed} failed`
+const judgeRequests: RowJudge = (text, { from, until }, { key, states }, { requests }) => {
+  const sent = requests.sentIn(Number(key.split(' ')[1]), from, until)
+  return faultOfRequests(
+    text,
+    sent,
+    states.some((state) => state.from === from),
+  )
 }
 
 /** The first that applies judges the row. */
@@ -219,8 +216,7 @@ export function judgeStates(story: Story, id: string, records: Records, check: C
   const { cluster, machines } = records
   machines.sample()
   const start = cluster.observer.history.commands.get(id)!.startedAt
-  const drawnRows = board.rows.filter(({ key }) => !key.startsWith('requests '))
-  const drawnEnd = Math.max(start, lastStepOf(story), ...drawnRows.flatMap(edgesOf))
+  const drawnEnd = Math.max(start, lastStepOf(story), ...board.rows.flatMap(edgesOf))
   const end = outcome.type === 'waiting' ? (board.end ?? cluster.kernel.now()) : drawnEnd
   for (const row of board.rows) {
     const judge = rowJudges.find(([applies]) => applies(row))?.[1]
@@ -247,8 +243,7 @@ export function judgeEnd(story: Story, id: string, { cluster, api }: Records, ch
   }
   // A command that still runs, or that gave up, has waited since its last step.
   const isOpen = outcome.type === 'waiting' || outcome.type === 'refused'
-  // Failed requests are counted some seconds late.
-  for (const row of board.rows.filter(({ key }) => !key.startsWith('requests '))) {
+  for (const row of board.rows) {
     const late = edgesOf(row).filter((time) => time > lastStep + lagMs)
     const versions = withSlices(row.members ?? [row.key], api)
       .filter((key) => !key.startsWith('EndpointSlice/') || row.key.includes('Service'))
@@ -259,7 +254,11 @@ export function judgeEnd(story: Story, id: string, { cluster, api }: Records, ch
     const caption = `the end of ${row.labels[0]}`
     check(caption, !late.some(isForeign), 'a later command caused a state after the story’s last step')
     const overrun = Math.max(lastStep, ...late) - lastStep
-    if (!isOpen) check(caption, overrun <= settleMs, `it changes ${seconds(overrun)} after the story’s last step`)
+    // Clients go on sending while a story waits for the command that continues it.
+    const continuedAt = row.key.startsWith('requests ') && commands.get(outcome.continuedBy?.id ?? '')?.startedAt
+    if (continuedAt && continuedAt > lastStep + settleMs)
+      check(caption, lastStep + overrun <= continuedAt, 'it changes after the next command')
+    else if (!isOpen) check(caption, overrun <= settleMs, `it changes ${seconds(overrun)} after the story’s last step`)
   }
   if (board.end === undefined) return
   const hasLater = commands.list().some(({ startedAt }) => startedAt > own.startedAt && startedAt <= board.end! + lagMs)

@@ -9,13 +9,25 @@ import { allChapters, storyOf } from '../support/history.ts'
 import { ApiHistory, keyOf, type Version } from './api-history.ts'
 import { illegible } from './legibility.ts'
 import { MachineHistory } from './machine-history.ts'
+import { judgeNumberOrder } from './number-claims.ts'
+import { RequestHistory } from './request-claims.ts'
 import { judgeEnd, judgeStates, type Records } from './state-claims.ts'
 import { hasFailed, isSettled, workloadKinds } from './settled.ts'
 import { judgeCounts, judgeSequences } from './chapter-claims.ts'
 import { judgeWaits, type Check } from './wait-claims.ts'
 
 export type ClaimKind =
-  'order' | 'count' | 'wait' | 'state' | 'end' | 'outcome' | 'picture' | 'countdown' | 'legibility' | 'finality'
+  | 'order'
+  | 'number'
+  | 'count'
+  | 'wait'
+  | 'state'
+  | 'end'
+  | 'outcome'
+  | 'picture'
+  | 'countdown'
+  | 'legibility'
+  | 'finality'
 
 export interface Verdict {
   readonly claims: Record<ClaimKind, number>
@@ -32,6 +44,14 @@ export const outcomeClaims = {
   runs: /(\S+) now runs (\S+?)[.,]? /g,
 }
 
+/** Judges what only a run that knows its own objects can. */
+type FurtherJudge = (
+  story: Story,
+  command: CommandSummary,
+  records: Records,
+  checkOf: (kind: ClaimKind) => Check,
+) => void
+
 /** Chapters may overlap by this much, since work that is under way together is told part by part. */
 const overlapMs = 1_000
 
@@ -45,6 +65,7 @@ export class StoryJudge {
   readonly #countdowns: ReturnType<typeof checkCountdowns>
   readonly #claims = {
     order: 0,
+    number: 0,
     count: 0,
     wait: 0,
     state: 0,
@@ -62,12 +83,17 @@ export class StoryJudge {
   constructor(cluster: Cluster) {
     this.#cluster = cluster
     this.#api = new ApiHistory(cluster)
-    this.#records = { cluster, api: this.#api, machines: new MachineHistory(cluster) }
+    this.#records = {
+      cluster,
+      api: this.#api,
+      machines: new MachineHistory(cluster),
+      requests: new RequestHistory(cluster),
+    }
     this.#countdowns = checkCountdowns(cluster)
   }
 
   /** Judges the stories that began at `since` or later, apart from reads. Call it once the cluster has settled. */
-  read(since: number): void {
+  read(since: number, judgeMore?: FurtherJudge): void {
     const lab = { cluster: this.#cluster }
     for (const command of this.#cluster.observer.history.commands.list()) {
       if (command.startedAt < since || !isWriting(command)) continue
@@ -88,6 +114,8 @@ export class StoryJudge {
       if (story.call) continue
       this.#judgeOrder(story.chapters, checkOf('order'))
       judgeSequences(story, this.#api, checkOf('order'))
+      judgeNumberOrder(story, checkOf('number'))
+      judgeMore?.(story, command, this.#records, checkOf)
       judgeCounts(story, this.#api, checkOf('count'))
       judgeWaits(story, this.#api, checkOf('wait'))
       judgeStates(story, command.id, this.#records, checkOf('state'))

@@ -6,6 +6,8 @@ export type Check = (caption: string, holds: boolean, truth: string) => void
 
 /** A status follows what it reports, and its timestamps are rounded down to a second. */
 const slackMs = 2_500
+/** Each end of a band may move by half of this, to join an instant of the picture. */
+const drawingMs = 1_000
 const unitMs = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 }
 
 interface Claim {
@@ -144,15 +146,20 @@ const truths: readonly (readonly [RegExp, (claim: Claim) => boolean])[] = [
   ],
 ]
 
+/** Reads a length, such as `4.5 s` or `5m10s`. */
+export const millisecondsIn = (length: string): number =>
+  [...length.matchAll(/([\d.]+) ?([a-z]+)/g)].reduce((sum, [, count, unit]) => sum + Number(count) * unitMs[unit!], 0)
+
 export function judgeWaits({ board, pods }: Story, api: ApiHistory, check: Check): void {
   for (const { from, until, texts, repeats } of board?.spans ?? []) {
-    if (repeats || from === undefined || until === undefined) continue
-    const [, length = '', name = ''] = /^((?:[\d.]+ ?(?:ms|[smh])(?![a-z]) ?)+)(.*)$/.exec(texts[0]!) ?? []
+    const [, length, name] = /^((?:[\d.]+ ?(?:ms|[smh])(?![a-z]) ?)+)(.*)$/.exec(texts[0]!) ?? []
+    if (repeats || !length || until === undefined) continue
+    const ms = millisecondsIn(length)
+    // A band without a beginning comes from before the picture.
+    const drawnMs = until - (from ?? Math.min(board!.start, until - ms))
+    const roundingMs = ms < unitMs.h ? 500 : unitMs.m
+    check(texts[0]!, Math.abs(drawnMs - ms) <= drawingMs + roundingMs, `it is drawn ${Math.round(drawnMs)} ms long`)
     if (!name) continue
-    const ms = [...length.matchAll(/([\d.]+) ?([a-z]+)/g)].reduce(
-      (sum, [, count, unit]) => sum + Number(count) * unitMs[unit!],
-      0,
-    )
     const truth = truths.find(([pattern]) => pattern.test(name))?.[1]
     if (truth)
       check(texts[0]!, truth({ api, pods, from: until - ms, until }), 'the cluster had no such wait of that length')

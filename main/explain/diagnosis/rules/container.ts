@@ -219,6 +219,8 @@ function crash(subject: ContainerSubject): Finding | undefined {
   const exit = terminated ?? status.lastState?.terminated
   const end = exit && runEnd(exit, killsDuring(subject, exit))
   if (!exit || !end || end === 'restart-all' || restartsWithLab(pod, status, snapshot)) return undefined
+  // A container that was lost with its node, and runs again, has not crashed.
+  if (running && end === 'lost') return undefined
   if (running && (status.restartCount < 2 || snapshot.secondsSince(running.startedAt) > stableAfter(subject, exit)))
     return undefined
   if (terminated?.exitCode === 0 && finalReason(pod, spec, 0)) return undefined

@@ -152,6 +152,8 @@ export interface StoryEvent<A extends Act = Act> extends Observation<A>, EventRo
 
 /** An event this long after its causes waited for something. */
 export const waitMs = 2_000
+/** The statuses that follow a story's last event arrive within this time. */
+export const settleMs = 1_100
 /** A pod whose start pauses for this long gets a chapter for what it waited for. */
 export const slowMs = 5_000
 

@@ -5,7 +5,7 @@ import { groupBy } from '../../objects/group-by.ts'
 import { rowsMax, rowsOf } from '../storyboard/rows.ts'
 import type { VersionReader } from '../storyboard/version-reader.ts'
 import type { RecordStore } from '../../observer/history/record-store.ts'
-import type { StoryEvent } from '../acts/event.ts'
+import { settleMs, type StoryEvent } from '../acts/event.ts'
 import type { Section } from '../fold/outline.ts'
 import type { StoryOutcome } from '../outcome/story-outcome.ts'
 import { shownAwaited, waitOf } from './awaited.ts'
@@ -22,8 +22,6 @@ import { withStale } from './stale.ts'
 import { routedBy, rowCandidatesOf } from './row-candidates.ts'
 import { waitsOf, type OpenWait } from './waits.ts'
 
-/** The statuses that follow a story's last event arrive within this time. */
-const settleMs = 1_100
 const eventRowsMax = 3
 const absent = { tone: 'failed', texts: ['does not exist', 'missing'] } as const
 
@@ -66,11 +64,13 @@ interface Extent {
   readonly later: readonly LaterChange[]
 }
 
-function pathOf({ folded, outcome, lead }: BoardInput): Path {
+function pathOf({ folded, outcome }: BoardInput): Path {
   const sectionOf = new Map<StoryEvent, Section>()
-  for (const section of folded.values())
+  const heads = new Map<Section, StoryEvent>()
+  for (const { section, told } of folded.values()) {
     for (const part of section.parts) for (const event of part.events) sectionOf.set(event, section)
-  const heads = new Map([...folded.values()].flatMap((each) => (each.isRepetition ? [] : [[each, headOf(each, lead)]])))
+    if (!section.isRepetition) heads.set(section, headOf(section, told))
+  }
   const isHead = (event: StoryEvent): boolean => heads.get(sectionOf.get(event)!) === event
   const all = outcome.events.filter((event) => sectionOf.has(event))
   return { sectionOf, heads, isHead, all, events: all.filter((event) => isDrawn(event) || isHead(event)) }

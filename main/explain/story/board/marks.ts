@@ -1,6 +1,5 @@
 /** Places the chapters' numbers, with an arrow from each one's recorded cause. */
 import type { BoardMark, BoardPoint, BoardRow, BoardSpan, Texts } from '../../../../preload/contract/storyboard.ts'
-import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
 import { nodeKey } from '../../observer/history/causes.ts'
 import { isHelmRecord, isUsers, type StoryEvent } from '../acts/event.ts'
 import { who } from '../acts/phrases.ts'
@@ -10,9 +9,12 @@ import { mainEvents } from '../fold/parts.ts'
 import { unmarked } from '../../../text/marked-text.ts'
 import { shownAwaited } from './awaited.ts'
 import type { BoardInput } from './input.ts'
+import { keyOfPlace, placeOf } from './places.ts'
 import { heartbeatKey } from './side-rows.ts'
 
 const searchedMax = 200
+/** The layout makes room between two numbers only if their times differ. */
+const apartMs = 0.001
 
 /** The rows, once they are chosen. */
 export interface Placing {
@@ -24,11 +26,11 @@ export interface Placing {
   pointOf(event: StoryEvent): BoardPoint | undefined
 }
 
-export function headOf({ parts: [first] }: Section, lead: ObjectKey | undefined): StoryEvent {
-  const all = mainEvents(first!)
-  const own = all.some((event) => !isHelmRecord(event)) ? all.filter((event) => !isHelmRecord(event)) : all
-  const alike = own.filter(({ stepKey }) => stepKey === own[0]!.stepKey)
-  return alike.find(({ about }) => lead && about[0] === lead) ?? alike[0] ?? first!.events[0]!
+/** Finds the event that carries a chapter's number: the first on the object with which the chapter's text begins. */
+export function headOf({ parts }: Section, told: readonly StoryEvent[]): StoryEvent {
+  const all = parts.flatMap(mainEvents)
+  const named = [...told, ...all].find((event) => !isHelmRecord(event)) ?? all[0] ?? parts[0]!.events[0]!
+  return all.find((event) => keyOfPlace(placeOf(event)) === keyOfPlace(placeOf(named))) ?? named
 }
 
 /** The last main event among its causes, and theirs. What the user asks for has none: it only comes after the last request. */
@@ -76,18 +78,23 @@ export function marksOf(
 ): { marks: BoardMark[]; repetitions: BoardSpan[] } {
   const marks: BoardMark[] = []
   const repetitions: BoardSpan[] = []
+  // Work that overlaps is told part by part, and the numbers keep that order.
+  let earliest = -Infinity
   for (const [index, { key, title, failed }] of chapters.entries()) {
-    const section = folded.get(key)
+    const section = folded.get(key)?.section
     const numbered = { chapter: key, number: index + 1, title }
     const own = section?.parts.flatMap(mainEvents) ?? []
     if (section?.isRepetition) {
       const times = own.map((event) => pointOf(event)?.time ?? event.time).sort((a, b) => a - b)
-      const from = Math.max(times[0]!, repetitions.at(-1)?.until ?? 0)
+      const from = Math.max(times[0]!, repetitions.at(-1)?.until ?? 0, earliest)
+      earliest = from + apartMs
       repetitions.push({ from, until: Math.max(from + 1, times.at(-1)!), texts: [title, 'again'], repeats: numbered })
     }
     const head = section && heads.get(section)
-    const point = head && pointOf(head)
-    if (!point) continue
+    const acted = head && pointOf(head)
+    if (!acted) continue
+    const point = { row: acted.row, time: Math.max(acted.time, earliest) }
+    earliest = point.time + apartMs
     const source = rowOf(sourceOf(head, own, diagnoses) ?? '')
     const isShown = source?.states.some(({ from = -Infinity }) => from <= point.time)
     const cause = isShown ? undefined : causeOf(head, (each) => sectionOf.has(each) && sectionOf.get(each) !== section)

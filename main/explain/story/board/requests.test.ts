@@ -1,33 +1,39 @@
 import { expect, test } from 'vitest'
-import type { BoardRow } from '../../../../preload/contract/storyboard.ts'
-import type { Loss } from '../outcome/requests.ts'
+import type { SentStretch } from '../../../../preload/contract/traffic.ts'
+import { requestCourses } from '../outcome/requests.ts'
 import { requestRows } from './requests.ts'
 
-/** The tones of the requests' row, under a Service that has no endpoints from 10 s until `until`. */
-function requestsUnderOutage(until: number, losses: Loss[]) {
-  const target = 'Service/default/web'
-  const service: BoardRow = {
-    key: target,
-    labels: ['Service web'],
-    isChild: false,
-    states: [{ from: 10_000, until, tone: 'failed', texts: ['no ready endpoints'] }],
+const results = { '.': 'ok', x: 'failed', '?': 'open' } as const
+
+/** Draws a waiting story that begins at 5 s. Each character is a request, and one is sent every second from 0. */
+function drawn(requests: string): string[] {
+  const all = [...requests].map((sign, at): SentStretch => ({
+    from: at * 1_000,
+    stepMs: 1_000,
+    count: 1,
+    result: results[sign],
+  }))
+  const traffic = {
+    run: { id: 1, startedAt: 0, target: { kind: 'Service', namespace: 'default', name: 'web' } },
+    summary: { paths: [], failures: [] },
+    sentIn: (from: number, until: number) => all.filter((each) => each.from >= from && each.from < until),
   }
-  const [{ row }] = requestRows([{ id: 1, target, since: undefined, losses }], [service])
-  return row.states.map(({ from, until, tone }) => [tone, from, until])
+  const outcome = { verdict: { type: 'waiting' }, events: [{ about: ['Service/default/web'] }] }
+  const courses = requestCourses(
+    outcome as never,
+    [],
+    { from: 5_000, until: requests.length * 1_000 },
+    { traffic: () => [traffic as never] },
+  )
+  return requestRows(courses, [])[0].row.states.map(({ tone, from = 0 }) => `${tone} ${from / 1_000}`)
 }
 
-test('failures that are counted late begin with the outage', () => {
-  expect(requestsUnderOutage(10_500, [{ from: 11_000, until: 15_000, failed: 3, ok: 6 }])).toEqual([
-    ['good', undefined, 10_000],
-    ['failed', 10_000, 15_000],
-    ['good', 15_000, undefined],
-  ])
-})
+const recovery = '.'.repeat(15)
 
-test.each([10_200, 60_000])('no success is claimed for an outage until %i ms that the counts do not show', (until) => {
-  expect(requestsUnderOutage(until, [])).toEqual([
-    ['good', undefined, 10_000],
-    ['plain', 10_000, until],
-    ['good', until, undefined],
-  ])
-})
+test.each([
+  ['failures close together are one loss', `......x..x${recovery}`, ['good 0', 'failed 6', 'good 10']],
+  ['a few successes do not end a loss', '......x...', ['good 0', 'failed 6']],
+  ['a loss may be older than the story', `...x..x${recovery}`, ['failed 0', 'good 7']],
+  ['no success is claimed while an answer is overdue', '......?..', ['good 0', 'pending 6']],
+  ['an overdue answer does not end a loss', '......x?..', ['good 0', 'failed 6']],
+])('%s', (_, requests, states) => expect(drawn(requests)).toEqual(states))

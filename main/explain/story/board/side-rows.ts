@@ -7,6 +7,7 @@ import { brief } from '../../../api/kinds/kind.ts'
 import { nameOfKey, namespaceOfKey, objectKey, objectKeyOf } from '../../../api/machinery/component-record.ts'
 import { briefOf } from '../../objects/kinds.ts'
 import { statesOf, type Change, type Version } from '../storyboard/states.ts'
+import { unmarked } from '../../../text/marked-text.ts'
 import { counted } from '../../../text/number.ts'
 import { objectOf, waitMs, type StoryEvent } from '../acts/event.ts'
 import type { BoardInput } from './input.ts'
@@ -99,7 +100,7 @@ export const orphanRows = (events: readonly StoryEvent[], past: Past): SideRow[]
 
 /** It has no times, so that it adds no instant to the path's. */
 export function alsoRows({ aside, summary }: BoardInput): SideRow[] {
-  const status = { tone: 'old', texts: [summary, 'other work'] } as const
+  const status = { tone: 'old', texts: [unmarked(summary), 'other work'] } as const
   const { row } = sideRow(undefined, 'also', ['Also'], [{ time: undefined, status }])
   return aside.length > 0 ? [{ parent: undefined, row: { ...row, isChild: true } }] : []
 }

@@ -14,6 +14,8 @@ import { unmarked } from '../../../text/marked-text.ts'
 import { awaitedBy, waitOf } from './awaited.ts'
 
 const pausesMax = 3
+/** A band's end moves by less than this to join an instant of the picture. */
+const joinMs = 500
 /** Of a large story's recorded waits, only the longest are tried. */
 const namedMax = 100
 const textMax = 80
@@ -134,23 +136,28 @@ export function waitsOf(input: WaitsInput, store: RecordStore): BoardSpan[] {
       (best, each) => (Math.abs(each - time) <= Math.abs(best - time) ? each : best),
       Infinity,
     )
-    return Math.abs(nearest - time) < waitMs ? nearest : Math.max(time, seen[0] ?? start)
+    return Math.abs(nearest - time) < joinMs ? nearest : time
   }
   const unnamed = seen.slice(1).map((until, index): Pause => ({ from: seen[index]!, until, names: [] }))
+  const first = seen[0] ?? start
   const pauses: BoardSpan[] = []
   for (const pause of [...namedPauses(input, store).slice(0, namedMax), ...unnamed]) {
-    const [from, until] =
-      pause.names.length > 0 ? [drawnAt(pause.from), drawnAt(pause.until)] : [pause.from, pause.until]
-    const isApart = (other: BoardSpan): boolean => until <= other.from! || from >= other.until!
-    if (until - from < waitMs || until > seen.at(-1)! || ![...repetitions, ...pauses].every(isApart)) continue
+    const [from, until] = [drawnAt(pause.from), drawnAt(pause.until)]
+    const isApart = (other: BoardSpan): boolean => until <= (other.from ?? -Infinity) || from >= other.until!
+    const isDrawn = until - Math.max(from, first) >= waitMs && until <= seen.at(-1)!
+    if (!isDrawn || ![...repetitions, ...pauses].every(isApart)) continue
     const length = lengthText(lengthOf(pause))
     pauses.push({ from, until, texts: [...pause.names.map((name) => `${length} ${name}`), length] })
   }
-  const longest = pauses.sort((a, b) => lengthOf(b) - lengthOf(a)).slice(0, open ? pausesMax - 1 : pausesMax)
+  // A wait that is older than the picture comes in from its left edge, as after a node's last heartbeat.
+  const longest = pauses
+    .sort((a, b) => lengthOf(b) - lengthOf(a))
+    .slice(0, open ? pausesMax - 1 : pausesMax)
+    .map((pause) => (pause.from! < first ? { ...pause, from: undefined } : pause))
   const ended = withCauses ? awaitedTexts(events.find(({ event }) => event.act.type === 'resumed')?.event) : []
   const since = Math.max(seen.at(-1) ?? start, ...repetitions.map(({ until }) => until!))
   return [
-    ...(ended.length > 0
+    ...(ended.length > 0 && longest.every(({ from }) => from !== undefined)
       ? [{ until: Math.min(start, events[0]!.time), texts: ended.map((name) => `waited for ${name}`) }]
       : []),
     ...longest,

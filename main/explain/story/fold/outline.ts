@@ -9,6 +9,17 @@ export interface Section {
   readonly isRepetition: boolean
 }
 
+/** No pod starts in less time than this, so pods that are created this close together belong to one round. */
+const roundMs = 40
+
+/** Tests whether `part` creates or places more pods of the round in `earlier`, as when a rollout gets room for them. */
+function continuesRound(earlier: Part, part: Part): boolean {
+  const { act, write, stepKey, time } = part.events[0]!
+  if (write?.kind !== 'Pod' || !write.owner || (act.type !== 'created' && act.type !== 'bound')) return false
+  const last = earlier.events.findLast((event) => event.stepKey === stepKey)
+  return earlier.episode === part.episode && last?.write?.owner === write.owner && time - last.time < roundMs
+}
+
 /** Makes the chapters' sections, and folds each repetition into one. `familyOf` gives the workload that an object belongs to. */
 export function outlineOf(parts: readonly Part[], familyOf: (object: ObjectKey) => ObjectKey): Section[] {
   const sections: Section[] = []
@@ -29,7 +40,13 @@ export function outlineOf(parts: readonly Part[], familyOf: (object: ObjectKey) 
     for (const { act, actor, weight } of part.events)
       if (act.type === 'decided' && act.decision.type === 'waits' && !act.decision.isFault && weight === 'main')
         waiting.add(actor)
-    if (keys.every((key) => seen.has(key))) run.push(part)
+    const round = sections.findLastIndex(
+      (each) => !each.isRepetition && each.parts.some((own) => continuesRound(own, part)),
+    )
+    if (round >= 0) {
+      endRun()
+      sections.push({ parts: [...sections.splice(round).flatMap((each) => each.parts), part], isRepetition: false })
+    } else if (keys.every((key) => seen.has(key))) run.push(part)
     else {
       // The end of the first round can overlap the start of the second, and then stands before it.
       if (run.some((each) => part.causes.has(each)) || (run[0] && startOf(part) - startOf(run[0]) > waitMs)) endRun()

@@ -1,6 +1,6 @@
 /** Asks the diagnosis about the objects and components that a story touched. */
 import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
-import type { TrafficResults } from '../../../../preload/contract/traffic.ts'
+import type { SentTraffic } from '../../../../preload/contract/traffic.ts'
 import { builtInKinds } from '../../../api/kinds/registry.ts'
 import { kindOfKey, nameOfKey, namespaceOfKey, objectKeyOf } from '../../../api/machinery/component-record.ts'
 import type { CallTrace } from '../../../kernel/network/call-trace.ts'
@@ -38,7 +38,7 @@ export interface Snapshots {
   endedProblem(story: Command): ProblemFinding | undefined
   readonly versions: VersionReader
   /** The results of each run of live traffic. */
-  traffic(period: Period): readonly TrafficResults[]
+  traffic(period: Period): readonly SentTraffic[]
 }
 
 export interface Finding {

@@ -12,6 +12,13 @@ import type { StoryOutcome } from './story-outcome.ts'
 export const isEdited = ({ edits, familyOf }: StoryOutcome, workload: ObjectKey): boolean =>
   edits.some(({ object }) => familyOf(object) === workload)
 
+/** Tests whether the workload goes back to an earlier template. Only a Deployment's controller says so itself. */
+export function isRolledBack(outcome: StoryOutcome, workload: ObjectKey): boolean {
+  if (outcome.command?.invocation?.subcommands.includes('undo')) return isEdited(outcome, workload)
+  const reuses = outcome.events.filter(isOf('decided')).filter(({ act }) => act.decision.type === 'reuses')
+  return kindOfKey(workload) === 'Deployment' && reuses.some(({ about }) => about[0] === workload)
+}
+
 /** Finds an object that had been waiting for this story, and prefers a workload or a pod. */
 export function unblockedEntry({ events, results, targets, familyOf, edits, fault }: StoryOutcome): Entry | undefined {
   const resumed = new Set(events.filter(isOf('resumed')).map(({ about }) => familyOf(about[0]!)))

@@ -1,21 +1,22 @@
-/** How live traffic fared during a story. */
+/** How live traffic fared during a story. A request counts at the time at which it was sent. */
 import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
-import { trafficLimits, type TrafficResults, type TrafficSecond } from '../../../../preload/contract/traffic.ts'
+import { trafficLimits, type SentStretch, type SentTraffic } from '../../../../preload/contract/traffic.ts'
 import { objectKey } from '../../../api/machinery/component-record.ts'
 import type { Period } from '../storyboard/version-reader.ts'
-import type { StoryEvent } from '../acts/event.ts'
+import { settleMs } from '../acts/event.ts'
+import type { Section } from '../fold/outline.ts'
 import type { Snapshots } from './findings.ts'
+import type { StoryOutcome } from './story-outcome.ts'
 
-const secondMs = 1_000
-/** A request that the story's last event cuts off is counted within this time. */
-export const lagMs = trafficLimits.timeoutMs + secondMs
 /** Requests work again once this many have succeeded in a row. */
 const recoveredCount = 15
 /** Enough to see that at the lowest rate. */
-const recoveryMs = (recoveredCount / trafficLimits.rateMin) * secondMs
+const recoveryMs = (recoveredCount / trafficLimits.rateMin) * 1_000
+/** A request that has been open for this long is not claimed to succeed. */
+const overdueMs = 500
 const runsMax = 2
 
-/** A time in which requests failed. Requests are counted by the second, so its edges are the ends of seconds. */
+/** A time in which requests failed, from the first that did to the request after the last. */
 export interface Loss {
   /** Undefined if they failed before the story. */
   readonly from: number | undefined
@@ -32,34 +33,46 @@ export interface RequestCourse {
   /** Undefined if the traffic is older than the story. */
   readonly since: number | undefined
   readonly losses: readonly Loss[]
+  /** When the oldest request was sent whose answer is overdue. */
+  readonly unansweredSince?: number | undefined
 }
 
-function lossesOf(seconds: readonly TrafficSecond[], start: number): Loss[] {
+/** Counts the successes before the first failure. It is infinite if none failed. */
+function cleanCount(sent: readonly SentStretch[]): number {
+  const end = sent.findIndex(({ result }) => result === 'failed')
+  return end < 0 ? Infinity : sent.slice(0, end).reduce((sum, { count }) => sum + count, 0)
+}
+
+function lossesOf({ sentIn }: SentTraffic, { from, until }: Period, now: number): Loss[] {
   const losses: Loss[] = []
-  let clean = Infinity
-  for (const { time, ok, failed } of seconds) {
-    const end = time + secondMs
-    if (failed === 0) clean += ok
-    else {
-      const last = clean < recoveredCount ? losses.pop() : undefined
-      const sum = last ?? { from: end > start ? end : undefined, failed: 0, ok: 0 }
-      const own = end > start ? { failed: sum.failed + failed, ok: sum.ok + ok + (last ? clean : 0) } : sum
-      losses.push({ ...sum, ...own, until: end + secondMs })
-      clean = 0
-    }
+  let cleanBefore = cleanCount(sentIn(from - trafficLimits.timeoutMs, from).toReversed())
+  let clean = 0
+  for (const { from: sentAt, stepMs, count, result } of sentIn(from, until)) {
+    if (result === 'ok') clean += count
+    if (result !== 'failed') continue
+    const goesOn = cleanBefore + clean < recoveredCount
+    const earlier = goesOn
+      ? (losses.pop() ?? { from: undefined, failed: 0, ok: 0 })
+      : { from: sentAt, failed: 0, ok: 0 }
+    const ok = earlier.ok + (goesOn ? clean : 0)
+    const end = Math.min(until, sentAt + count * stepMs)
+    losses.push({ from: earlier.from, until: end, failed: earlier.failed + count, ok })
+    cleanBefore = clean = 0
   }
-  if (clean < recoveredCount) losses.push({ ...losses.pop()!, until: undefined })
-  return losses.filter(({ failed, until }) => failed > 0 || until === undefined)
+  const cleanAfter = until < now ? cleanCount(sentIn(until, Math.min(now, until + recoveryMs))) : 0
+  const last = losses.at(-1)
+  const isOpen = last && clean + cleanAfter < recoveredCount
+  return isOpen ? losses.with(-1, { ...last, until: undefined, ok: last.ok + clean }) : losses
 }
 
-const targetOf = ({ run: { target } }: TrafficResults): ObjectKey =>
+const targetOf = ({ run: { target } }: SentTraffic): ObjectKey =>
   objectKey(target.kind, `${target.namespace}/${target.name}`)
 
 /** Lists what the requests passed through, and the nodes on which they failed. */
-function partiesOf(results: TrafficResults): ObjectKey[] {
-  const { paths, failures } = results.summary
+function partiesOf(traffic: SentTraffic): ObjectKey[] {
+  const { paths, failures } = traffic.summary
   return [
-    targetOf(results),
+    targetOf(traffic),
     ...paths.flatMap(({ service }) => (service ? objectKey('Service', service) : [])),
     ...failures.flatMap(({ nodes = [], cause }) =>
       cause === 'node-down' || cause === 'partition' ? nodes.map((node) => objectKey('Node', `/${node}`)) : [],
@@ -67,29 +80,40 @@ function partiesOf(results: TrafficResults): ObjectKey[] {
   ]
 }
 
-/** Describes the runs of live traffic that depend on something in the story. An open story's `period` ends now. */
+/** Finds until when requests belong to a story. One that waited lasts until the command that continued it. */
+function endOf({ verdict, later }: StoryOutcome, path: readonly Section[], now: number): number {
+  if (verdict.type === 'waiting') return now
+  const last = path
+    .flatMap(({ parts }) => parts.flatMap(({ events }) => events))
+    .reduce(
+      (latest, { weight, time }) => (weight === 'main' || weight === 'follows' ? Math.max(latest, time) : latest),
+      0,
+    )
+  return Math.min(now, Math.max(last + settleMs, verdict.type === 'continued' ? later!.startedAt : 0))
+}
+
+/** Describes the runs of live traffic that depend on something in the story. The period is from its start until now. */
 export function requestCourses(
-  events: readonly StoryEvent[],
-  period: Period,
-  now: number,
+  outcome: StoryOutcome,
+  path: readonly Section[],
+  { from: start, until: now }: Period,
   snapshots: Pick<Snapshots, 'traffic'>,
 ): RequestCourse[] {
-  const lastSecond = Math.floor(now / secondMs) * secondMs
-  const all = snapshots.traffic({
-    from: period.from - lagMs,
-    until: Math.min(lastSecond, period.until + lagMs + recoveryMs),
-  })
+  const period = { from: start, until: endOf(outcome, path, now) }
+  const all = snapshots.traffic(period)
   if (all.length === 0) return []
-  const touched = new Set(events.flatMap(({ about, write }) => [about[0], write?.endpoints?.service]))
+  const touched = new Set(outcome.events.flatMap(({ about, write }) => [about[0], write?.endpoints?.service]))
   return all
-    .filter(({ run, seconds }) => seconds.length > 0 && run.startedAt < period.until)
-    .filter((results) => (results.run.stoppedAt ?? Infinity) > period.from)
-    .filter((results) => partiesOf(results).some((key) => touched.has(key)))
+    .filter((traffic) => partiesOf(traffic).some((key) => touched.has(key)))
+    .filter(({ sentIn }) => sentIn(start, period.until).length > 0)
     .slice(0, runsMax)
-    .map((results) => ({
-      id: results.run.id,
-      target: targetOf(results),
-      since: results.run.startedAt > period.from ? results.run.startedAt : undefined,
-      losses: lossesOf(results.seconds, period.from).filter(({ from = 0 }) => from <= period.until + lagMs),
+    .map((traffic) => ({
+      id: traffic.run.id,
+      target: targetOf(traffic),
+      since: traffic.run.startedAt > start ? traffic.run.startedAt : undefined,
+      losses: lossesOf(traffic, period, now),
+      unansweredSince: traffic
+        .sentIn(start, Math.min(period.until, now - overdueMs))
+        .find(({ result }) => result === 'open')?.from,
     }))
 }

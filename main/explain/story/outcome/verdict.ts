@@ -2,7 +2,8 @@
 import { kindOfKey } from '../../../api/machinery/component-record.ts'
 import type { Command } from '../../observer/history/command.ts'
 import { isOf, isUsers, type ActOf, type StoryEvent } from '../acts/event.ts'
-import { isFailed, type Entry } from './entries.ts'
+import { gone } from '../../observer/history/standing.ts'
+import { isFailed, isNode, type Entry } from './entries.ts'
 import { failureCause, type FailureCause } from './failure-cause.ts'
 import type { Finding, Snapshots } from './findings.ts'
 import { lastWait } from './open-decisions.ts'
@@ -76,6 +77,12 @@ function blocked({ isRunning, events }: VerdictInput): StoryVerdict | undefined 
   return refusal && { type: 'blocked', refusal }
 }
 
+/** A lost node's story ends when the node is back. Its pods then start again in the story of the command that did that. */
+function nodeReturned({ events, continued: entry }: VerdictInput): StoryVerdict | undefined {
+  const isBack = entry && isNode(entry.object) && entry.standing.isSettled && entry.standing !== gone
+  return isBack && events[0]?.act.type === 'noted' && events[0].failed ? { type: 'continued', entry } : undefined
+}
+
 function waiting({ unsettled: [entry, ...others], events }: VerdictInput): StoryVerdict | undefined {
   if (!entry) return undefined
   const alike = others.filter(({ object }) => kindOfKey(object) === kindOfKey(entry.object)).length
@@ -110,6 +117,7 @@ function scheduled({ entries, command }: VerdictInput): StoryVerdict | undefined
 export const verdictRules: readonly StoryRule<VerdictInput, StoryVerdict>[] = [
   refused,
   blocked,
+  nodeReturned,
   waiting,
   lost,
   broken,

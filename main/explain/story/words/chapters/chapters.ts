@@ -3,6 +3,7 @@ import type { Chapter } from '../../../../../preload/contract/story.ts'
 import { sentencesOf } from '../../../../text/sentences.ts'
 import { joined, prose, type Prose } from '../../../../text/marked-text.ts'
 import { memo } from '../../../objects/memo.ts'
+import type { StoryEvent } from '../../acts/event.ts'
 import type { Section } from '../../fold/outline.ts'
 import { mainEvents } from '../../fold/parts.ts'
 import { chapterText, chapterTitle } from './chapter-text.ts'
@@ -31,6 +32,8 @@ export interface ChapterOptions extends StepOptions, LineOptions {
 export interface WordedChapter {
   readonly chapter: Chapter
   readonly section: Section
+  /** For each line of its text, the event whose object that line names first. */
+  readonly told: readonly StoryEvent[]
 }
 
 interface Draft {
@@ -67,7 +70,8 @@ export function chaptersOf(sections: readonly Section[], options: ChapterOptions
   const chapters: WordedChapter[] = []
   for (const draft of limitedTo(options.room.chapters, withoutEmpty(drafts))) {
     const earliest = chapters.at(-1)?.chapter.time ?? options.start
-    chapters.push({ chapter: chapterOf(draft, earliest, options), section: draft.section })
+    const told = draft.lines.flatMap(({ shown }) => shown ?? [])
+    chapters.push({ chapter: chapterOf(draft, earliest, options), section: draft.section, told })
   }
   return chapters
 }

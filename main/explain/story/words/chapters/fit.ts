@@ -17,6 +17,8 @@ export interface Line {
   readonly isDiagnosis: boolean
   /** Set if the line describes only one actor's events. */
   readonly events?: readonly StoryEvent[]
+  /** The event whose object the line names first. */
+  readonly shown?: StoryEvent
   /** Of the lines with one topic, only the first is shown. By default, the topic is the text. */
   readonly topic?: string | undefined
 }

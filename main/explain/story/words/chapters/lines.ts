@@ -63,6 +63,7 @@ function lineOf(step: WordedStep, options: LineOptions): Line {
     forms: formsOf(step, rank, options),
     rank,
     events: step.group.events,
+    shown: step.group.shown,
     topic: topicOf(step),
     isDiagnosis: step.step.isDiagnosis,
   }

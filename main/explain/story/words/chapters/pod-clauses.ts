@@ -59,6 +59,8 @@ function startText(steps: readonly WordedStep[]): Prose {
   const start = steps.find(({ step }) => step.variant === 'StartContainer')
   if (!start) return ''
   const pods = podsOf(start)
+  // The chapter's number stands on what the line's longer forms name first.
+  if (!pods.has(steps[0]!.group.shown.about[0]!)) return ''
   const nodes = [...new Set(start.group.events.map(({ record }) => machineOf(record.process)))]
   const place = nodes.length > 1 ? `${nodes.length} nodes` : code(nodes[0])
   const opening = prose`The runtime starts ${objectsText([...pods], 1)} on ${place}`
@@ -72,5 +74,5 @@ export function clausesLine(steps: readonly WordedStep[]): Line {
   const isStart = steps.some(({ group }) => isOneOf(group.shown.act.type, 'bound', 'called', 'phase'))
   const longest = isStart || withoutDetails.length === 0 ? steps : withoutDetails
   const forms = [clausesText(longest), clausesText(withoutDetails), startText(steps)].filter(Boolean)
-  return { forms, rank: isStart ? ranks.essential : ranks.normal, isDiagnosis: false }
+  return { forms, rank: isStart ? ranks.essential : ranks.normal, isDiagnosis: false, shown: steps[0]!.group.shown }
 }

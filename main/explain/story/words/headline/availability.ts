@@ -9,10 +9,11 @@ import { isWorkload } from '../../outcome/entries.ts'
 import type { StoryOutcome } from '../../outcome/story-outcome.ts'
 import type { RequestCourse } from '../../outcome/requests.ts'
 
-export function requestsText({ target, losses }: RequestCourse, isOver: boolean): string {
+export function requestsText({ target, losses, unansweredSince }: RequestCourse, isOver: boolean): string {
   const name = objectsText([target])
   if (!isOver && losses.some(({ until }) => until === undefined)) return `Requests to ${name} are failing.`
   const failed = losses.reduce((sum, loss) => sum + loss.failed, 0)
+  if (failed === 0 && unansweredSince !== undefined) return prose`Some requests to ${name} have no answer yet.`
   return `${failed > 0 ? counted(failed, 'request') : 'No requests'} to ${name} failed.`
 }
 

@@ -5,8 +5,8 @@ const input = (changes, ...events) => ({ object: web, pods: changes, outcome: ou
 const scale = written(web, { type: 'scaled', from: 3, to: 1 })
 
 testRules(workloadHeadingRules, {
+  rolledBack: input(pods(1, 3), decision('reuses', web), scale),
   podsReplaced: input(pods(2, 2), scale),
-  podsReused: input(pods(0, 1), decision('reuses', web), scale),
   scaled: input(pods(0, 2), scale),
   podsStopped: input(pods(0, 2)),
   runningAfterRestart: input(pods(1, 0), event({ type: 'called', isRestart: true }, webPod)),

@@ -7,6 +7,7 @@ import { gone } from '../../../observer/history/standing.ts'
 import { isOf } from '../../acts/event.ts'
 import type { Entry } from '../../outcome/entries.ts'
 import { newImage, type PodChanges } from '../../outcome/pod-changes.ts'
+import { isRolledBack } from '../../outcome/recovery.ts'
 import { firstResult, isOneOf, type StoryRule } from '../../outcome/rule.ts'
 import type { StoryOutcome } from '../../outcome/story-outcome.ts'
 import { nameOf } from './heading.ts'
@@ -17,20 +18,22 @@ interface Workload {
   readonly outcome: StoryOutcome
 }
 
+function rolledBack({ object, pods, outcome }: Workload): Prose | undefined {
+  if (!isRolledBack(outcome, object) || outcome.openDecisions.some(({ about }) => about[0] === object)) return undefined
+  if (pods.created.size === 0) return prose`${nameOf(object)} was rolled back, and needs no new pods`
+  const image = newImage(pods)
+  return prose`${nameOf(object)} was rolled back to ${image ? code(image) : 'an earlier revision'}`
+}
+
 function podsReplaced({ object, pods, outcome }: Workload): Prose | undefined {
   if (pods.started.size === 0 || pods.stopped.size === 0 || kindOfKey(object) === 'Pod') return undefined
   if (outcome.openDecisions.some(({ about }) => about[0] === object))
     return `${nameOf(object)} has updated only some of its pods`
   const image = pods.started.size >= (pods.desired ?? 0) ? newImage(pods) : undefined
   if (image) return prose`${nameOf(object)} now runs ${code(image)}`
-  return `${nameOf(object)} has replaced ${counted(pods.started.size, 'pod')}`
-}
-
-function podsReused({ object, pods, outcome }: Workload): string | undefined {
-  const isReused = outcome.events
-    .filter(isOf('decided'))
-    .some(({ act, about }) => act.decision.type === 'reuses' && about[0] === object)
-  return isReused && pods.created.size === 0 ? `${nameOf(object)} was rolled back, and needs no new pods` : undefined
+  const started = counted(pods.started.size, 'pod')
+  if (pods.started.size === pods.stopped.size) return prose`${nameOf(object)} has replaced ${started}`
+  return prose`${nameOf(object)} has started ${started} and stopped ${pods.stopped.size}`
 }
 
 function scaled({ object, outcome }: Workload): string | undefined {
@@ -56,8 +59,8 @@ function createdWithoutPods({ object, pods }: Workload): string | undefined {
 }
 
 export const workloadHeadingRules: readonly StoryRule<Workload, string>[] = [
+  rolledBack,
   podsReplaced,
-  podsReused,
   scaled,
   podsStopped,
   runningAfterRestart,

@@ -3,10 +3,11 @@ import { isRunOf } from '../../../../../preload/contract/invocation.ts'
 import type { ObjectKey } from '../../../../../preload/contract/topics/records.ts'
 import { kindOfKey } from '../../../../api/machinery/component-record.ts'
 import { counted } from '../../../../text/number.ts'
-import type { Prose } from '../../../../text/marked-text.ts'
+import { prose, type Prose } from '../../../../text/marked-text.ts'
 import { awaitedPodOf, isOf, type StoryEvent } from '../../acts/event.ts'
 import { objectsText } from '../../acts/phrases.ts'
 import { isWorkload, type Entry } from '../../outcome/entries.ts'
+import { isRolledBack } from '../../outcome/recovery.ts'
 import { firstResult, type StoryRule } from '../../outcome/rule.ts'
 import type { StoryOutcome } from '../../outcome/story-outcome.ts'
 import { editHeading } from './edit-heading.ts'
@@ -36,7 +37,9 @@ function etcdWithoutQuorum({ wait }: Waiting): string | undefined {
 function nodeState({ object, standing }: Entry, outcome: StoryOutcome): string {
   const reported = nodeHeading(object, outcome)
   if (reported) return reported
-  if (standing.mark === 'unknown') return `${nameOf(object)} is down, but is still shown as Ready`
+  // A fault's repair also waits for the control plane to notice.
+  const isRepaired = outcome.fault?.failed === false
+  if (standing.mark === 'unknown' && !isRepaired) return `${nameOf(object)} is down, but is still shown as Ready`
   return `Waiting for ${nameOf(object)} to become Ready`
 }
 
@@ -75,9 +78,9 @@ function rollout({ entry, isFailing, outcome }: Waiting): Prose | undefined {
     .filter(isOf('created'))
     .some(({ write }) => write!.owner && familyOf(write!.object) === workload)
   if (!pods || !isUpdated || !hasCreatedDependents || kindOfKey(workload) === 'Job') return undefined
-  if (!isFailing)
-    return workload === entry.object ? undefined : `The rollout of ${objectsText([workload])} is in progress`
-  const stuck = `The rollout of ${objectsText([workload])} is stuck`
+  const subject = prose`The ${isRolledBack(outcome, workload) ? 'rollback' : 'rollout'} of ${objectsText([workload])}`
+  if (!isFailing) return workload === entry.object ? undefined : prose`${subject} is in progress`
+  const stuck = prose`${subject} is stuck`
   const keepsOldPods = pods.stopped.size === 0 && Boolean(pods.ready.at(-1))
   return keepsOldPods ? (joined(stuck, 'but', 'its old pods keep running') ?? stuck) : stuck
 }
