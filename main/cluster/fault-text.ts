@@ -76,25 +76,25 @@ function targetOf(fault: Fault): FaultTarget {
 }
 
 /** Says what the user did, to follow "you" in another story's heading. */
-function pastActionText(fault: Fault): Prose {
+function pastActionText(fault: Fault, nameOf: (machine: string) => Prose): Prose {
   switch (fault.type) {
     case 'powerOff':
-      return prose`powered ${code(fault.machine)} off`
+      return prose`powered ${nameOf(fault.machine)} off`
     case 'powerOn':
-      return prose`powered ${code(fault.machine)} on`
+      return prose`powered ${nameOf(fault.machine)} on`
     case 'partition':
-      return prose`cut ${code(fault.a)} off from ${code(fault.b)}`
+      return prose`cut ${nameOf(fault.a)} off from ${nameOf(fault.b)}`
     case 'heal':
-      return prose`reconnected ${code(fault.b)} to ${code(fault.a)}`
+      return prose`reconnected ${nameOf(fault.b)} to ${nameOf(fault.a)}`
     case 'terminateInstance':
-      return prose`terminated ${code(fault.instance)}`
+      return prose`terminated ${nameOf(fault.instance)}`
     case 'cloudTrouble':
       return `${fault.trouble.latencyMs || fault.trouble.errorRate ? 'degraded' : 'restored'} the cloud’s API`
     case 'freeze':
     case 'thaw':
     case 'kill': {
       const verb = { freeze: 'froze', thaw: 'thawed', kill: 'killed' }[fault.type]
-      return prose`${verb} ${processOf(fault.processId)} on ${code(machineOf(fault.processId))}`
+      return prose`${verb} ${processOf(fault.processId)} on ${nameOf(machineOf(fault.processId))}`
     }
   }
 }
@@ -136,7 +136,7 @@ export function injectedFault(
   const runs = (machine: string, process: string): boolean => machines.get(machine)?.process(process) !== undefined
   const described = (process: string, sentence: Prose, nodes: string[], isRepair = false): InjectedFault => ({
     sentence,
-    pastAction: pastActionText(fault),
+    pastAction: (nameOf) => pastActionText(fault, nameOf),
     effect: effectText(fault, machines),
     target: targetOf(fault),
     result: resultText(fault),

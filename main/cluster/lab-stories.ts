@@ -5,7 +5,6 @@ import { latestLine } from '../explain/story/share/latest-line.ts'
 import { markdownOf } from '../explain/story/share/markdown.ts'
 import { sharedStory, sharedSubject } from '../explain/story/share/shared-story.ts'
 import { lineOf, needsOutcome, partOf, storyOfLine } from '../explain/story/share/typed-line.ts'
-import type { Prose } from '../text/marked-text.ts'
 import type { Cluster } from './cluster.ts'
 import { storySnapshots } from './lab-snapshot.ts'
 
@@ -42,7 +41,7 @@ export function offeredStory(cluster: Cluster): CommandSummary | undefined {
 }
 
 /** Without an id, the offered story. Null if there is no such story. */
-export function storyMarkdown(cluster: Cluster, id?: string, labFolder?: string): Prose | null {
+export function storyMarkdown(cluster: Cluster, id?: string, labFolder?: string): string | null {
   const command = id === undefined ? offeredStory(cluster) : shownCommand(cluster.observer, id)
   if (!command) return null
   return markdownOf(sharedStory(readStory(cluster, command.id), command.argv ?? command.title, { labFolder }))

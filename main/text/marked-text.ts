@@ -75,8 +75,18 @@ export const unmarked = (sentence: Prose): string =>
     .map(({ text }) => text)
     .join('')
 
-/** Overwrites each marked name with backticks, so that a search finds only prose, at its index in the text. */
-export const proseOf = (text: string): string =>
+export const namesIn = (sentence: Prose): string[] =>
+  markedParts(sentence).flatMap(({ text, isCode }) => (isCode ? text : []))
+
+/** Changes each marked name, and none of the words around it. */
+export const mapNames = (sentence: Prose, change: (name: string) => string): Prose =>
+  joined(
+    markedParts(sentence).map(({ text, isCode, source }) => (isCode ? code(change(text)) : source)),
+    '',
+  )
+
+/** Overwrites each marked name with backticks, so that a search finds only prose, at its index. Only for this folder. */
+export const proseOf = (text: Prose): string =>
   markedParts(text)
     .map(({ source, isCode }) => (isCode ? '`'.repeat(source.length) : source))
     .join('')

@@ -59,6 +59,8 @@ export interface RequestDetail {
   readonly effect?: 'created' | 'updated' | 'terminating' | 'deleted'
   /** Where it was passed on to, such as `the kubelet on worker-1`. */
   readonly relay?: string
+  /** Set if that was a kubelet. */
+  readonly relayNode?: string
   /** Of the process of an exec or attach. */
   readonly exitCode?: number
   /** Set for a watch of the user's that has begun. */

@@ -102,6 +102,15 @@ export interface StoryLink {
   readonly title: string
 }
 
+/** A problem or a wait that is over, in the words that it had while it lasted. */
+export interface EndedReason {
+  /** Says when the sentence held: `Before this change`. */
+  readonly label: Prose
+  readonly sentence: Prose
+  /** It stands before the outcome's own sentence. */
+  readonly isFirst: boolean
+}
+
 export interface Outcome {
   /** How it ended. Code reads this, `state` and `object`, never the words. */
   readonly type: 'refused' | 'waiting' | 'lost' | 'broken' | 'continued' | 'running' | 'scheduled' | 'done'
@@ -111,9 +120,12 @@ export interface Outcome {
   readonly state: 'done' | 'waiting' | 'failing' | 'failed'
   /** The result, or what the cluster waits for. It names no cause if the query asks for no diagnoses. */
   readonly title: Prose
-  /** The deciding reason, in at most two sentences. */
+  /** Set if the title names the command. It says "The command" instead, for a place that shows the command too. */
+  readonly titleBeside?: Prose | undefined
+  /** The deciding reason, in at most two sentences. It is empty if `ended` is the only reason. */
   readonly sentence: Prose
-  /** Its sentence may name a cause, which a lesson may hide. */
+  readonly ended?: EndedReason | undefined
+  /** Its sentence and `ended` may name a cause, which a lesson may hide. */
   readonly isDiagnosis: boolean
   /** Set if the sentence gives a finding of Problems: its id there, its object if it has one, and its advice. */
   readonly problem?:

@@ -16,6 +16,7 @@ export function refusalDecision(object: ObjectKey, namespace: string, error: unk
     type: 'waits',
     object,
     saw: prose`the API server refuses the new ${refusal.refused ?? 'object'}, because ${cause}`,
+    isCompound: true,
     action: `keeps trying to create the ${refusal.refused ?? 'object'}`,
     awaits,
     // A new namespace gets its default ServiceAccount a moment later.

@@ -7,6 +7,7 @@ import { shownCommand, shownStory } from '../../explain/story/history-feed.ts'
 import { markdownOf } from '../../explain/story/share/markdown.ts'
 import { scrubber, scrubMarked } from '../../explain/story/share/scrub.ts'
 import { credit, sharedStory } from '../../explain/story/share/shared-story.ts'
+import { withMarks } from '../../text/marked-text.ts'
 
 /** As `orrery story` writes it. `id` is a command's, or an object's key. */
 export function storyText(cluster: Cluster, id: string, withSteps = false): string {
@@ -26,12 +27,12 @@ export function storyText(cluster: Cluster, id: string, withSteps = false): stri
     markdownOf(sharedStory(story, command?.argv ?? command?.title ?? id))
       .replace(`${credit}.`, '')
       .trimEnd(),
-    problem?.advice && `Advice: ${scrubMarked(problem.advice, text)}`,
+    problem?.advice && `Advice: ${withMarks(scrubMarked(problem.advice, text))}`,
     continuedBy && `Continued by: ${text(continuedBy.title)} (story ${continuedBy.id})`,
     ...related.map((link) => `Related: ${text(link.title)} (story ${link.id})`),
     steps.length > 0 && '\nSteps:',
     ...steps.flatMap(({ sentence, nearestRule = '', facts, leads }) => [
-      `- ${scrubMarked(sentence, text)} ${text(nearestRule)}`.trim(),
+      `- ${withMarks(scrubMarked(sentence, text))} ${text(nearestRule)}`.trim(),
       ...facts.map(([label, value]) => `  ${text(label)}: ${text(value)}`),
       leads?.field?.field && `  Field: ${text(leads.field.field)}`,
       leads?.command && `  On any cluster: ${leads.command}`,

@@ -11,6 +11,7 @@ import { longWaits } from './outcome/explanation.ts'
 import { storyOutcomeOf } from './outcome/story-outcome.ts'
 import type { Snapshots } from './outcome/findings.ts'
 import { requestCourses } from './outcome/requests.ts'
+import { reasonText } from './share/caption.ts'
 import { asideText } from './words/aside.ts'
 import { chaptersOf } from './words/chapters/chapters.ts'
 import { withCommand } from './words/chapters/command.ts'
@@ -87,12 +88,13 @@ function tellRecords(history: History, selection: Selection, query: StoryQuery, 
   const now = Math.min(at, history.now())
   const requests = command && snapshots ? requestCourses(outcome, path, { from: start, until: now }, snapshots) : []
   const { outcome: worded, cited } = wordedOutcome(outcome, requests, diagnoses)
+  const { ended } = worded
   const summary = aside.length > 0 ? asideText(aside, outcome) : ''
 
   const reserved = (worded.problem ? adviceWords : 0) + (worded.type === 'waiting' ? countdownWords : 0)
   const episodes = new Set(path.map(({ parts }) => parts[0]!.episode)).size
   const own = {
-    words: panel.words - reserved - roomOf(prose`${worded.title} ${worded.sentence} ${summary}`),
+    words: panel.words - reserved - roomOf(prose`${worded.title} ${reasonText(worded)} ${summary}`),
     chapters: panel.chapters,
   }
   const panelRoom = command ? own : { words: panel.words * episodes, chapters: panel.chapters * episodes }
@@ -127,7 +129,12 @@ function tellRecords(history: History, selection: Selection, query: StoryQuery, 
     chapters,
     ...(beside.length > 0 && { also: { summary, chapters: beside.map(shortened) } }),
     ...(query.board && snapshots && { board: boardOf(drawn, store, snapshots.versions) }),
-    outcome: { ...worded, title: shorten(worded.title), sentence: shorten(worded.sentence) },
+    outcome: {
+      ...worded,
+      title: shorten(worded.title),
+      sentence: shorten(worded.sentence),
+      ...(ended && { ended: { ...ended, label: shorten(ended.label), sentence: shorten(ended.sentence) } }),
+    },
     watched: outcome.watched,
     components: [...new Set(records.flatMap(({ kind }) => componentsByKind[kind] ?? []))],
     lead,

@@ -30,6 +30,8 @@ export interface ComponentDecision {
   readonly object: ObjectKey
   /** With the values that decided: `Pod db-0 is not Ready`. */
   readonly saw: Prose
+  /** `saw` ends with a reason of its own or with a quotation, so the action gets its own sentence. */
+  readonly isCompound?: boolean | undefined
   /** In the third person: `waits before it creates db-1`. A story may tell it without `saw`, so it names its object. */
   readonly action: Prose
   /** For a common decision, whose sentence is written whole. The clauses then serve only where room is short. */

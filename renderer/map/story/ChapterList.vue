@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { computed, useTemplateRef, watch } from 'vue'
-import { actorParts } from '../../../main/explain/story/share/actor-parts.ts'
 import type { Chapter } from '../../../preload/contract/story.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
@@ -38,10 +37,7 @@ watch(
         @click="player.go(chapter)"
       >
         <i>{{ isAside ? '' : index + 1 }}</i>
-        <span
-          ><component :is="part === 1 ? 'b' : 'span'" v-for="(text, part) in actorParts(chapter)" :key="part"
-            ><CauseText :text="text" /></component
-        ></span>
+        <span><CauseText :text="chapter.sentence" /></span>
       </button>
       <button v-if="index === current" class="link" @click="player.go(chapter.steps[0])">
         {{ chapter.steps.length === 1 ? 'Detail' : `${chapter.steps.length} steps` }}
@@ -124,13 +120,6 @@ i {
   border-color: var(--accent);
   background: var(--accent);
   color: var(--on-accent);
-}
-b {
-  color: var(--text);
-  font-weight: 600;
-}
-.failed b {
-  color: var(--danger);
 }
 .link {
   position: absolute;

@@ -28,14 +28,20 @@ watch(
 <template>
   <div role="group" aria-label="Outcome">
     <button
-      v-if="reason || outcome.sentence"
+      v-if="reason || outcome.sentence || outcome.ended"
       ref="button"
       data-chapter
       :aria-current="!player.step && 'step'"
       :tabindex="player.step ? -1 : 0"
       @click="player.go()"
     >
-      <CauseText :text="reason || outcome.sentence" />
+      <CauseText v-if="reason" :text="reason" />
+      <template v-else>
+        <span v-if="outcome.sentence"><CauseText :text="outcome.sentence" />{{ ' ' }}</span>
+        <span v-if="outcome.ended" class="ended" :class="{ first: outcome.ended.isFirst }"
+          ><b><CauseText :text="outcome.ended.label" />:</b> <CauseText :text="outcome.ended.sentence"
+        /></span>
+      </template>
     </button>
     <p v-if="outcome.problem" class="second selectable">
       <CauseText :text="`${outcome.problem.advice}.`" />{{ ' ' }}
@@ -46,12 +52,19 @@ watch(
 
 <style scoped>
 [data-chapter] {
-  display: block;
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
   width: 100%;
   padding: 4px 14px;
   text-align: left;
   outline-offset: -2px;
   overflow-wrap: anywhere;
+}
+.ended b {
+  font-weight: 600;
+}
+.ended.first {
+  order: -1;
 }
 [data-chapter]:hover {
   background: var(--depth-hover);

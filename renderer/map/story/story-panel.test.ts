@@ -74,7 +74,6 @@ test('has the whole outcome and the path, and Next leaves Also closed', async ()
     '1You do a.',
     '2You do b.',
   ])
-  expect(panel.get('[aria-current=step] b').text()).toBe('You')
   expect(walk(player.next, 3)).toEqual(['b', 'outcome', 'outcome'])
   await flushPromises()
   expect(panel.get('[aria-expanded=false][data-also]').text()).toBe('Also: something else')

@@ -44,7 +44,7 @@ export const troubleOfHint = (hint: Hint | undefined): Trouble[] =>
 /** The reason for a success is not what a hint about the same command says. */
 export function troubleOfStory(outcome: Outcome | undefined, commandId: string | undefined): Trouble[] {
   const isTrouble = outcome?.problem !== undefined || outcome?.state === 'failed' || outcome?.state === 'failing'
-  return isTrouble && outcome.sentence ? [{ commandId, findingId: outcome.problem?.id }] : []
+  return isTrouble && (outcome.sentence || outcome.ended) ? [{ commandId, findingId: outcome.problem?.id }] : []
 }
 
 const isSame = (a: Trouble, b: Trouble): boolean =>

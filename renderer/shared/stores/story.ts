@@ -46,7 +46,9 @@ function withoutReason<T extends StoryStep>(step: T): T {
 
 const withoutDiagnoses = (story: Story): Story => ({
   ...mapSteps(story, withoutReason),
-  outcome: story.outcome.isDiagnosis ? { ...story.outcome, sentence: '', problem: undefined } : story.outcome,
+  outcome: story.outcome.isDiagnosis
+    ? { ...story.outcome, sentence: '', ended: undefined, problem: undefined }
+    : story.outcome,
 })
 
 /** `id` is a command's id or an object's key. The story is read only while `isWanted`, and with the `parts` asked for. */

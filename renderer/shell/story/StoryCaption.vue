@@ -16,7 +16,7 @@ import CauseText from '../../shared/design/CauseText.vue'
 import ChapterTrack from './ChapterTrack.vue'
 import { lineResults, placeInLine } from './line-words.ts'
 import SubjectMenu from './SubjectMenu.vue'
-import { useWholeSentences } from './whole-sentences.ts'
+import { useWholeSentences } from '../../../main/text/sentences.ts'
 import { sentencesOf } from '../../../main/text/sentences.ts'
 
 /** A story's outcome, in up to two lines. While the story is open outside the panel, it has the chapter and the controls. */
@@ -34,7 +34,7 @@ useNotice('caption', () => (story.value ? [{ actionId: subject.offered.command?.
 const shortened = (outcome: Outcome): Outcome => ({
   ...outcome,
   title: titleBeside(outcome, subject.offered.command),
-  sentence: isRepeat.value ? '' : outcome.sentence,
+  ...(isRepeat.value && { sentence: '', ended: undefined }),
 })
 const outcomeText = computed(() => {
   if (!story.value) return ''

@@ -32,6 +32,7 @@ const failure = {
   type: 'refused',
   state: 'failed',
   title: 'kubectl exec failed',
+  titleBeside: 'The command failed',
   sentence: 'Reason.',
   isDiagnosis: true,
 }

@@ -8,8 +8,7 @@ import { setupOf } from '../../../main/explain/observer/health/setup.ts'
 import { Survey } from '../../../main/explain/observer/health/survey.ts'
 import type { ComponentFault } from '../../../preload/contract/component-health.ts'
 import type { ComponentName } from '../../../preload/contract/components.ts'
-import { proseOf } from '../../../main/text/marked-text.ts'
-import { sentencesOf } from '../../../main/text/sentences.ts'
+import { proseWordCount, sentencesOf } from '../../../main/text/sentences.ts'
 import type { Action, ComponentFaultCase } from '../../e2e/dashboards/component-faults.ts'
 import { advanceUntil } from '../../support/advance-until.ts'
 import { createLab } from '../support/simulated-lab.ts'
@@ -90,7 +89,7 @@ export async function checkFault(row: ComponentFaultCase, holdMs: number): Promi
   const fault = named(row.components[0]!)!
   const foundAt = kernel.now()
   for (const sentence of sentencesOf(fault.cause))
-    expect.soft(proseOf(sentence).split(' ').length, sentence).toBeLessThanOrEqual(30)
+    expect.soft(proseWordCount(sentence), sentence).toBeLessThanOrEqual(30)
   // API timestamps have whole seconds.
   expect.soft(fault.since).toBeGreaterThan(brokenAt - 1_000)
   expect

@@ -1,3 +1,4 @@
+import { reasonText } from '../../../main/explain/story/share/caption.ts'
 import { storySnapshots } from '../../../main/cluster/lab-snapshot.ts'
 import { tellStory } from '../../../main/explain/story/story.ts'
 import { queryRecords } from '../../../main/explain/observer/history/selection.ts'
@@ -16,7 +17,7 @@ export const lastCommand = ({ cluster }: Lab): Subject => ({
 
 export const allChapters = ({ chapters, also }: Story): Chapter[] => [...chapters, ...(also?.chapters ?? [])]
 
-/** Removes the marks of names, for a test that reads a story's facts. */
+/** Removes the marks of names, for a test that reads a story's facts. The outcome's sentence gets all its reasons. */
 export function unmarkedStory(story: Story): Story {
   const { outcome, also, ...rest } = mapSteps(story, (step) => ({ ...step, sentence: unmarked(step.sentence) }))
   const { problem } = outcome
@@ -26,7 +27,8 @@ export function unmarkedStory(story: Story): Story {
       ...outcome,
       ...(problem && { problem: { ...problem, advice: unmarked(problem.advice) } }),
       title: unmarked(outcome.title),
-      sentence: unmarked(outcome.sentence),
+      sentence: unmarked(reasonText(outcome)),
+      ended: undefined,
     },
     ...(also && { also: { ...also, summary: unmarked(also.summary) } }),
   }

@@ -2,9 +2,8 @@
  * Estimates without a browser whether a story fits its panel at 1366×716, as it opens. The measures are those of
  * renderer/map/story, in pixels, and test/e2e/window/story-fit.slow.test.ts compares them with the window.
  */
-import { actorParts } from '../../../main/explain/story/share/actor-parts.ts'
 import { linksOf } from '../../../main/explain/story/share/story-links.ts'
-import type { Story } from '../../../preload/contract/story.ts'
+import type { Outcome, Story } from '../../../preload/contract/story.ts'
 import { markedParts, unmarked } from '../../../main/text/marked-text.ts'
 
 interface Type {
@@ -77,6 +76,16 @@ function heightOf(pieces: readonly (readonly [number, number])[], { width, lineH
 
 const rowHeight = (text: string, type: Type): number => heightOf(piecesOf(text, type), type) + rowPadding
 
+/** A reason that has ended starts on a new line, with its label in bold. */
+function reasonsHeight({ sentence, ended }: Outcome): number {
+  const labelled = ended && [
+    ...piecesOf(`${ended.label}: `, outcomeType, true),
+    ...piecesOf(ended.sentence, outcomeType),
+  ]
+  const blocks = [sentence && piecesOf(sentence, outcomeType), labelled].filter(Boolean)
+  return blocks.length > 0 ? blocks.reduce((sum, each) => sum + heightOf(each, outcomeType), rowPadding) : 0
+}
+
 /** `upcoming` is the sentence of a countdown, which the panel shows after the last chapter. */
 export function panelHeight(story: Story & { readonly hasSecrets?: boolean }, upcoming?: string): number {
   const { outcome, chapters, also } = story
@@ -85,14 +94,14 @@ export function panelHeight(story: Story & { readonly hasSecrets?: boolean }, up
     [fixLinkWidth, fixLinkWidth] as const,
   ]
   const rows = chapters.map((chapter, index) => {
-    const pieces = actorParts(chapter).flatMap((text, part) => piecesOf(text, chapterType, part === 1))
+    const pieces = piecesOf(chapter.sentence, chapterType)
     if (index === 0) pieces.push([stepsLinkWidth, stepsLinkWidth])
     return heightOf(pieces, chapterType) + rowPadding
   })
   return [
     heightOf(piecesOf(outcome.title, heading, true), heading) + headingPadding,
     story.partial ? partialHeight : 0,
-    outcome.sentence ? rowHeight(outcome.sentence, outcomeType) : 0,
+    reasonsHeight(outcome),
     advice ? heightOf(advice, outcomeType) + advicePadding : 0,
     outcomeGap,
     ...rows,

@@ -1,6 +1,12 @@
 import type { Cluster } from '../../../main/cluster/cluster.ts'
 import { readStory, storyMarkdown } from '../../../main/cluster/lab-stories.ts'
-import { captionText, countdownSentence, nextEventOf, upcomingOf } from '../../../main/explain/story/share/caption.ts'
+import {
+  captionText,
+  countdownSentence,
+  nextEventOf,
+  reasonText,
+  upcomingOf,
+} from '../../../main/explain/story/share/caption.ts'
 import { credit } from '../../../main/explain/story/share/shared-story.ts'
 import type { DrawnRow } from '../../../main/explain/story/storyboard/drawing.ts'
 import { layOut } from '../../../main/explain/story/storyboard/layout/layout.ts'
@@ -64,7 +70,7 @@ const callLines = ({ parties, rows }: CallPicture): string[] => [
 
 /** Changes when the story is worth reading again. */
 export const gistOf = ({ outcome, chapters }: Story): string =>
-  `${outcome.state} ${outcome.title.replace(/[\d.]+ s/, '')} ${outcome.sentence.replace(/[\d.]+/g, '')} ${chapters.length}`
+  `${outcome.state} ${outcome.title.replace(/[\d.]+ s/, '')} ${reasonText(outcome).replace(/[\d.]+/g, '')} ${chapters.length}`
 
 /** The text of `orrery story`, and then what only the window shows. */
 export function storyLines(cluster: Cluster, id: string, normalise: Normaliser): string[] {

@@ -1,4 +1,5 @@
 /** Measures what is open at first in each recorded story. A whole run fails if too many do not fit the panel. */
+import { reasonText } from '../../../main/explain/story/share/caption.ts'
 import type { Story } from '../../../preload/contract/story.ts'
 import { fitsPanel } from './panel-fit.ts'
 
@@ -14,7 +15,7 @@ export const measured: StorySize[] = []
 
 export function measure(story: Story, upcoming: string | undefined): void {
   const { outcome, chapters, also } = story
-  const texts = [outcome.title, outcome.sentence, outcome.problem?.advice, upcoming, also && `Also: ${also.summary}`]
+  const texts = [outcome.title, reasonText(outcome), outcome.problem?.advice, upcoming, also && `Also: ${also.summary}`]
   const words = [...texts, ...chapters.map(({ sentence }) => sentence)].join(' ').trim().split(/\s+/).length
   measured.push({ words, fits: fitsPanel(story, upcoming) })
 }

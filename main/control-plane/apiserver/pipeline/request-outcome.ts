@@ -23,8 +23,10 @@ export function noteProgress({ context: { record, process }, span }: ApiRequest)
   process.kernel.trace.emit(span.id, progress)
 }
 
-export function noteRelay({ context: { record } }: ApiRequest, target: string): void {
-  if (record) record.relay = shortText(target, 300)
+export function noteRelay({ context: { record } }: ApiRequest, target: string, node?: string): void {
+  if (!record) return
+  record.relay = shortText(target, 300)
+  record.relayNode = node
 }
 
 /** The first error is the one that the client reports. */

@@ -44,6 +44,8 @@ export class RequestRecord {
   unserved: UnservedPart | undefined
   /** Where the request was passed on to, such as `the kubelet on worker-1`. */
   relay: string | undefined
+  /** Set if that was a kubelet. */
+  relayNode?: string | undefined
   /** The status with which a streaming response began. */
   streamStatus: number | undefined
   /** Of the process of an exec or attach. */

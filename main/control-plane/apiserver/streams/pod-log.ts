@@ -36,7 +36,7 @@ export function podLog({ resources, kubelets }: Parts): (request: ApiRequest) =>
         .map((name) => `${name}=${encodeURIComponent(query.get(name))}`),
     ]
     const path = `/containerLogs/${info.namespace}/${info.name}/${container}${parameters.length > 0 ? `?${parameters.join('&')}` : ''}`
-    noteRelay(request, `the kubelet on ${node}`)
+    noteRelay(request, `the kubelet on ${node}`, node)
     const client = kubelets.clientFor(node)
     const stream = await client
       .stream({ method: 'GET', path, headers: {} }, { kind: 'log' })

@@ -31,7 +31,7 @@ export function podSession({ resources, kubelets }: Parts, kind: SessionKind): (
     if (!exchange.byReference && !/upgrade/i.test(headers['connection'] ?? '')) throw badRequest(upgradeRequired)
     const problem = kind === 'portforward' && speaksChannels(headers) ? portsProblem(info.query) : undefined
     if (problem !== undefined) return refuse(request, kind, 400, `${problem}\n`)
-    noteRelay(request, `the kubelet on ${node}`)
+    noteRelay(request, `the kubelet on ${node}`, node)
     const client = kubelets.clientFor(node)
     const stream = await client
       .stream({ method: 'POST', path, headers: {} }, { kind: 'stream' })

@@ -15,6 +15,9 @@ import type { CallPaths } from './call-paths.ts'
 import type { RefusedSession } from '../../../node/runtime/refusals/refused-session.ts'
 import type { Prose } from '../../../text/marked-text.ts'
 
+/** Says what the user did, to follow "you": "powered `worker-1` off". The caller chooses the words for a machine. */
+export type PastAction = (nameOf: (machine: string) => Prose) => Prose
+
 export const textMax = 300
 export const discoveryPath = /^\/(version|openapi\/.*|api(\/v\w+)?|apis(\/[^/]+){0,2})$/
 const verbs: Readonly<Record<string, string>> = { GET: 'Read', POST: 'Create', DELETE: 'Delete' }
@@ -61,7 +64,7 @@ export class Command {
   /** It wrote more than its description says. */
   didMore = false
   /** For a fault or an edit of a file: what the user did, as marked text that can follow "you". */
-  pastAction: Prose | undefined
+  pastAction: PastAction | undefined
   lineId: string | undefined
   /** A cluster tool's words and line, shortened. */
   start: Pick<ProgramRun, 'argv' | 'line'> | undefined

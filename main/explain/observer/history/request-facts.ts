@@ -2,6 +2,7 @@ import type { RequestDetail } from '../../../../preload/contract/dashboards.ts'
 import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
 import type { UnservedPart } from '../../../control-plane/apiserver/pipeline/request-failure.ts'
 import type { Span } from '../../../kernel/trace.ts'
+import { unmarked, type Prose } from '../../../text/marked-text.ts'
 import type { WriteFacts } from './write-facts.ts'
 
 /** Which stage of the API server rejected a request, and why. Its size is bounded. */
@@ -17,7 +18,13 @@ export interface Rejection {
     | 'media-type'
     | 'other'
   /** Completes "The API server rejects the request because". */
-  readonly cause: string
+  readonly cause: Prose
+  /** The cause names its own subject, so it can be a sentence by itself. */
+  readonly standsAlone?: boolean
+  /** The API server's own words, where they add to the cause. */
+  readonly message?: string
+  /** Of the object that already exists. */
+  readonly name?: string
   /** The refuser's own reason, where `cause` only names the refuser. */
   readonly detail: string
   /** The object that does not allow it for now, such as a disruption budget. */
@@ -25,6 +32,9 @@ export interface Rejection {
   readonly nearestRule: string
   readonly facts: readonly (readonly [string, string])[]
 }
+
+export const plainCause = ({ cause, message }: Rejection): string =>
+  `${unmarked(cause)}${message ? `: ${message}` : ''}`
 
 /** What an admission plugin did to the object, which is given as JSON. */
 export interface Mutation {

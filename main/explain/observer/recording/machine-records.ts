@@ -8,7 +8,7 @@ import { code, prose, type Prose } from '../../../text/marked-text.ts'
 import { Absences } from './absences.ts'
 import { outageText } from '../../objects/outage.ts'
 import { isNewer, nodeKey } from '../history/causes.ts'
-import type { Command } from '../history/command.ts'
+import type { Command, PastAction } from '../history/command.ts'
 import type { History, Placement } from '../history/history.ts'
 import type { ObjectKey, RecordEvent } from '../../../../preload/contract/topics/records.ts'
 import type { StoredRecord } from '../history/record-store.ts'
@@ -18,8 +18,7 @@ export type FaultTarget = 'process' | 'machine' | 'network'
 
 /** A fault that the user injects, or its end. */
 export interface InjectedFault {
-  /** What the user did, to follow "you": "powered `worker-1` off". */
-  readonly pastAction: Prose
+  readonly pastAction: PastAction
   /** What it does at once. */
   readonly sentence: Prose
   /** What goes on without the thing that it strikes, and what does not. */
@@ -113,7 +112,7 @@ export class MachineRecords {
     const { name } = machine
     const step = `${isReboot ? 'Reboot' : 'Shut down'} ${name}`
     const story = this.#history.commands.addFault(step, this.#kernel.now())
-    story.pastAction = isReboot ? prose`rebooted ${code(name)}` : prose`shut ${code(name)} down`
+    story.pastAction = (nameOf) => (isReboot ? prose`rebooted ${nameOf(name)}` : prose`shut ${nameOf(name)} down`)
     const words: Words = {
       step,
       sentence: prose`You ${isReboot ? 'reboot' : 'shut down'} ${code(name)}, which stops all its containers.`,
@@ -192,7 +191,7 @@ export class MachineRecords {
       const [verb, does, done] = editWords(last.edit)
       const file = path.slice(path.lastIndexOf('/') + 1)
       last.story = this.#history.commands.addFault(`${verb} ${file}`, time)
-      last.story.pastAction = prose`${done} ${code(file)}`
+      last.story.pastAction = () => prose`${done} ${code(file)}`
       const program = objects[0] ? nameOfKey(objects[0]).slice(0, -machine.length - 1) : ''
       // The others fail while it is still shutting down.
       if (controlPlane.has(program)) this.#history.causes.strike(machine, last.story)

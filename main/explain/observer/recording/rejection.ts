@@ -1,5 +1,5 @@
 import type { PolicyRule } from '../../../api/generated/types.ts'
-import { prose, unmarked } from '../../../text/marked-text.ts'
+import { prose, unmarked, type Prose } from '../../../text/marked-text.ts'
 import { bindingText } from '../../../api/kinds/rbac/nearest-rule.ts'
 import { objectKey } from '../../../api/machinery/component-record.ts'
 import { nodeNameOf } from '../../../control-plane/apiserver/authn/user.ts'
@@ -7,13 +7,13 @@ import type { Attributes } from '../../../control-plane/apiserver/authz/attribut
 import type { RequestRecord } from '../../../control-plane/apiserver/pipeline/request-record.ts'
 import { shortText } from '../../../kernel/short-text.ts'
 import type { Rejection } from '../history/request-facts.ts'
-import { causeOfCode, statusCause } from './status-cause.ts'
+import { causeName, causeOfCode, causeWord, statusCause, wholeCause, type Cause } from './status-cause.ts'
 
 const textMax = 600
 
 export function rejectionOf(record: RequestRecord, code: number): Rejection {
   const [by, refused] = refuserOf(record, code)
-  const { type, cause } = refused === undefined ? statusCause(record, code) : { type: 'other' as const, cause: refused }
+  const cause = refused ?? statusCause(record, code)
   const { attributes, refusal } = record
   const budget = record.failure?.budget
   const facts: [string, string][] = [
@@ -23,8 +23,8 @@ export function rejectionOf(record: RequestRecord, code: number): Rejection {
     ['Message', record.authenticationError ?? record.authorizationResult?.error ?? record.error],
   ]
   return {
-    type,
-    cause: shortText(cause, textMax),
+    ...cause,
+    message: shortText(cause.message ?? '', textMax),
     detail: by.startsWith('Admission') && refused !== undefined ? refusalDetail(record.error) : '',
     obstacle: budget && objectKey('PodDisruptionBudget', `${attributes?.namespace}/${budget.name}`),
     nearestRule: nearestRuleText(record),
@@ -37,35 +37,39 @@ const refusalDetail = (error: string): string =>
   shortText(error.replace(/^.*? (is forbidden|denied( the)? request): /s, ''), textMax).replace(/\.$/, '')
 
 /** The stage that refused the request. Without a cause of its own, the Status gives it. */
-function refuserOf(record: RequestRecord, code: number): readonly [by: string, cause?: string] {
+function refuserOf(record: RequestRecord, code: number): readonly [by: string, cause?: Cause] {
   const { attributes, authorizationResult: result, user, error } = record
   if (record.authenticationError !== undefined) return ['Authentication', causeOfCode(401)]
-  if (code === 403 && user && !result) return ['Authorization', `${user.name} may not impersonate that identity`]
+  if (code === 403 && user && !result)
+    return ['Authorization', { type: 'other', cause: prose`${causeWord(user.name)} may not impersonate that identity` }]
   if (attributes && result && result.decision !== 'allow') {
-    const wish = `${attributes.user.name} to ${actionText(attributes)}`
-    if (result.decision === 'deny') return ['Webhook authorizer', `an authorization webhook forbids ${wish}`]
-    if (result.error !== undefined) return ['Authorization', 'an authorizer failed']
+    const wish = prose`${causeWord(attributes.user.name)} to ${actionText(attributes)}`
+    if (result.decision === 'deny')
+      return ['Webhook authorizer', wholeCause(prose`an authorization webhook forbids ${wish}`)]
+    if (result.error !== undefined) return ['Authorization', wholeCause('an authorizer failed')]
     // The Node authorizer considers only kubelets.
     const asked = (record.refusal?.authorizers ?? []).filter((type) => type !== 'Node' || nodeNameOf(attributes.user))
     const by = asked.join(', ')
-    if (by === 'RBAC') return [by, `no RBAC rule allows ${wish}`]
-    return [by || 'Authorization', `no authorizer ${by && `(${by}) `}allows ${wish}`]
+    if (by === 'RBAC') return [by, wholeCause(prose`no RBAC rule allows ${wish}`)]
+    return [by || 'Authorization', wholeCause(prose`no authorizer ${by && `(${by}) `}allows ${wish}`)]
   }
   if (code === 403 && /attempting to grant RBAC permissions|must have cluster-admin privileges/.test(error))
-    return ['RBAC escalation prevention', 'RBAC lets users grant only the permissions that they hold']
+    return ['RBAC escalation prevention', wholeCause('RBAC lets users grant only the permissions that they hold')]
   const plugin = record.admission.findLast(({ rejected }) => rejected)?.plugin
   if (!plugin) return ['']
-  const named = /admission webhook "[^"]+"|\w+AdmissionPolicy '[^']+'/.exec(error)?.[0]
-  return [
-    `Admission: ${plugin}`,
-    code === 404 && !named ? undefined : `${named ?? `the ${plugin} admission plugin`} refuses it`,
-  ]
+  const by = `Admission: ${plugin}`
+  const [, webhook] = /admission webhook "([^"]+)"/.exec(error) ?? []
+  if (webhook) return [by, { type: 'other', cause: prose`admission webhook ${causeName(webhook)} refuses it` }]
+  const [, kind, policy] = /(\w+AdmissionPolicy) '([^']+)'/.exec(error) ?? []
+  if (policy) return [by, wholeCause(prose`${kind} ${causeName(policy)} refuses it`)]
+  return code === 404 ? [by] : [by, wholeCause(`the ${plugin} admission plugin refuses it`)]
 }
 
-function actionText({ verb, isResource, path, resource, subresource, name, namespace }: Attributes): string {
-  if (!isResource) return `${verb} ${path}`
-  const scope = namespace ? `in namespace ${namespace}` : 'cluster-wide'
-  return `${verb} ${resource}${subresource && `/${subresource}`}${name && ` "${name}"`} ${scope}`
+function actionText({ verb, isResource, path, resource, subresource, name, namespace }: Attributes): Prose {
+  if (!isResource) return causeWord(`${verb} ${path}`)
+  const scope = namespace ? prose`in namespace ${causeName(namespace)}` : 'cluster-wide'
+  const action = causeWord(`${verb} ${resource}${subresource && `/${subresource}`}`)
+  return prose`${action}${name && prose` ${causeName(name)}`} ${scope}`
 }
 
 /** '' unless an RBAC rule could have allowed the request. */

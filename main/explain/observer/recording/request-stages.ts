@@ -174,12 +174,13 @@ export function requestDetail(request: ObservedRequest, withObjects = true): Req
   const summary = requestSummary(request)
   const change = mainChange(request)
   const events = sentEvents(request)
-  const { relay, exitCode } = record
+  const { relay, relayNode, exitCode } = record
   return {
     summary,
     key: change?.key ?? '',
     ...(change && { effect: effectOf(change) }),
     ...(relay !== undefined && { relay }),
+    ...(relayNode !== undefined && { relayNode }),
     ...(exitCode !== undefined && { exitCode }),
     ...(events && { events }),
     watchers: [...new Set(watchers)].map((name) => ({ name, count: watchers.filter((each) => each === name).length })),

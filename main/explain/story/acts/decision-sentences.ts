@@ -1,10 +1,12 @@
 /** Whole sentences for the commonest decisions. Each says the cause, and then who acts. */
+import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import type { DecisionValues } from '../../../../preload/contract/topics/decision-values.ts'
 import { counted, seconds, sizeText } from '../../../api/client/loop/wording.ts'
 import { probeResultText } from '../../../api/machinery/probe-wording.ts'
 import { code, prose, type Prose } from '../../../text/marked-text.ts'
+import { paragraph } from '../../../text/sentences.ts'
 import { holdSentence } from './hold-sentences.ts'
-import { sentenceStart, timesText } from './phrases.ts'
+import { timesText } from './phrases.ts'
 
 type ValuesOf<T extends DecisionValues['type']> = Extract<DecisionValues, { readonly type: T }>
 
@@ -26,28 +28,28 @@ function containerExited(values: ValuesOf<'container-exited'>): Prose {
   return prose`${exitSentence(values)} ${rule}, so the kubelet ${result}.`
 }
 
-function probeKills({ probe, container, failure, threshold }: ValuesOf<'probe-kills'>): string {
+function probeKills({ probe, container, failure, threshold }: ValuesOf<'probe-kills'>): Prose {
   const times = threshold > 1 ? `${timesText(threshold)} in a row` : 'once'
   const verdict = probe === 'liveness' ? 'stuck' : 'unable to start'
-  return (
-    prose`The ${probe} probe of container ${code(container)} ${probeResultText(failure)}. ` +
-    prose`It has failed ${times}, which reaches its ${code('failureThreshold')}, so the kubelet treats the container as ${verdict}.`
+  return paragraph(
+    prose`The ${probe} probe of container ${code(container)} ${probeResultText(failure)}.`,
+    prose`It has failed ${times}, which reaches its ${code('failureThreshold')}, so the kubelet treats the container as ${verdict}.`,
   )
 }
 
-function rolloutHeld(values: ValuesOf<'rollout-held'>): string {
+function rolloutHeld(values: ValuesOf<'rollout-held'>): Prose {
   const { unavailable, kept, minReadySeconds, maxUnavailable, availableMin, maxSurge, podsMax } = values
   const pods = unavailable === 1 ? 'One new pod is' : `${unavailable} new pods are`
   const delay = minReadySeconds > 0 ? prose` (${code('minReadySeconds')} is ${minReadySeconds})` : ''
-  return (
-    prose`${pods} not available yet${delay}, so the Deployment controller keeps ${counted(kept, 'old pod')} and waits. ` +
-    prose`It must keep ${counted(availableMin, 'pod')} available (${code('maxUnavailable')} is ${maxUnavailable}), ` +
-    prose`and may have only ${podsMax} in total (${code('maxSurge')} is ${maxSurge}).`
+  return paragraph(
+    prose`${pods} not available yet${delay}, so the Deployment controller keeps ${counted(kept, 'old pod')} and waits.`,
+    prose`It must keep ${counted(availableMin, 'pod')} available (${code('maxUnavailable')} is ${maxUnavailable}),`,
+    prose`and may have only ${podsMax} in total (${code('maxSurge')} is ${maxSurge}).`,
   )
 }
 
-function noNodeFits({ pod, obstacles, hasMore, mayPreempt }: ValuesOf<'no-node-fits'>): string {
-  const sentences: Prose = [
+function noNodeFits({ pod, obstacles, hasMore, mayPreempt }: ValuesOf<'no-node-fits'>): Prose {
+  const sentences: Prose[] = [
     prose`No node fits Pod ${code(pod)}, so the scheduler leaves it Pending.`,
     ...obstacles.map(({ nodes, clause }) => prose`On ${nodes}, ${clause}.`),
   ]
@@ -56,8 +58,17 @@ function noNodeFits({ pod, obstacles, hasMore, mayPreempt }: ValuesOf<'no-node-f
     sentences.push(
       prose`The pod’s ${code('preemptionPolicy')} is ${code('Never')}, so it cannot make room by evicting others.`,
     )
-  return sentences.join(' ')
+  return paragraph(...sentences)
 }
+
+/** Their first sentence gives only the cause. */
+export const twoSentenceDecisions: ReadonlySet<DecisionValues['type']> = new Set([
+  'container-exited',
+  'readiness-failed',
+  'probe-kills',
+  'heartbeat-blocked',
+  'lease-expired',
+])
 
 /** Writes a decision that leaves no write. `actor` is as it stands inside a sentence: "the scheduler on `cp-2`". */
 export function decisionSentence(values: DecisionValues, actor: Prose): Prose {
@@ -71,7 +82,7 @@ export function decisionSentence(values: DecisionValues, actor: Prose): Prose {
     case 'probe-kills':
       return probeKills(values)
     case 'heartbeat-blocked':
-      return `${sentenceStart(actor)} cannot get its heartbeat through to the API server. It keeps running the pods that it already has.`
+      return prose`${capitalized(actor)} cannot get its heartbeat through to the API server. It keeps running the pods that it already has.`
     case 'taint-tolerated':
       return prose`Pod ${code(values.pod)} tolerates the taint ${code(values.taint)} on ${code(values.node)} for ${seconds(values.toleratedMs)} (${code('tolerationSeconds')}), so ${actor} waits that long before it evicts the pod.`
     case 'lease-expired':

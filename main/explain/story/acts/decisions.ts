@@ -1,5 +1,5 @@
 /** The words for decisions, waits and the cloud's calls. */
-import { capitalized } from '../../../../preload/contract/letter-case.ts'
+import { asSentence, capitalized } from '../../../../preload/contract/letter-case.ts'
 import { machineOf } from '../../../../preload/contract/process-id.ts'
 import type { ComponentDecision, Handover, Wait } from '../../../../preload/contract/topics/decisions.ts'
 import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
@@ -8,8 +8,9 @@ import { cloudWords } from '../../../../preload/contract/work-wording.ts'
 import { kindOfKey } from '../../../api/machinery/component-record.ts'
 import { groupBy } from '../../objects/group-by.ts'
 import { shortKind } from '../../objects/short-kind.ts'
-import { code, joined, literal, prose, type Prose } from '../../../text/marked-text.ts'
-import { decisionSentence } from './decision-sentences.ts'
+import { code, firstSentence, joined, literal, mapNames, prose, type Prose } from '../../../text/marked-text.ts'
+import { withoutNumbers } from '../../../text/sentences.ts'
+import { decisionSentence, twoSentenceDecisions } from './decision-sentences.ts'
 import type { ActOf, StoryEvent } from './event.ts'
 import { plural } from '../../../text/plural.ts'
 import {
@@ -20,7 +21,6 @@ import {
   objectsText,
   oneOr,
   reasoned,
-  sentenceStart,
   who,
   whom,
   type Group,
@@ -41,23 +41,33 @@ function decisionTitle({ type, object }: ComponentDecision, actor: string): Pick
 
 type DecisionEvent = StoryEvent<ActOf<'decided'>>
 
-/** Names the actor inside a sentence, with its machine where it matters which instance decided. */
-function deciderOf({ act: { decision }, actor, record }: DecisionEvent): Prose {
+/** Names the machine, after a space, where it matters which instance decided. */
+function placeOf({ act: { decision }, actor, record }: DecisionEvent): Prose {
   const isOneOfMany =
     decision.type === 'elected' ? actor !== 'etcd' : actor === 'kubelet' && kindOfKey(decision.object) === 'Node'
-  return isOneOfMany ? prose`${whom(actor)} on ${code(machineOf(record.process))}` : whom(actor)
+  return isOneOfMany ? prose` on ${code(machineOf(record.process))}` : ''
 }
 
 function sentenceOf(event: DecisionEvent): Prose {
-  const { values, saw, action } = event.act.decision
-  return values ? decisionSentence(values, deciderOf(event)) : reasoned(deciderOf(event), saw, action)
+  const { values, saw, action, isCompound } = event.act.decision
+  const actor = prose`${whom(event.actor)}${placeOf(event)}`
+  if (values) return decisionSentence(values, actor)
+  return saw ? reasoned(actor, saw, action, isCompound) : prose`${who(event.actor)}${placeOf(event)} ${action}.`
+}
+
+/** Returns the first sentence, if it has both the cause and the action. */
+function briefReasonOf(event: DecisionEvent): Prose | undefined {
+  const { values, saw } = event.act.decision
+  const opening = firstSentence(sentenceOf(event))
+  const isOnlyCause = values ? twoSentenceDecisions.has(values.type) : opening === firstSentence(asSentence(saw))
+  return isOnlyCause ? undefined : opening
 }
 
 /** Groups each object's last decision with those that differ only in names and numbers. The group of `first` leads. */
 function similarDecisions(events: readonly DecisionEvent[], first: DecisionEvent): DecisionEvent[][] {
   const lastOnes = [...new Map(events.map((event) => [event.subject, event])).values()]
   const groups = groupBy(lastOnes, ({ act, subject }) => [
-    act.decision.action.replaceAll(subject, '').replace(/\d+/g, ''),
+    withoutNumbers(mapNames(act.decision.action, (name) => name.replaceAll(subject, '').replace(/\d+/g, ''))),
   ])
   return [...groups.values()].sort((a, b) => Number(b.includes(first)) - Number(a.includes(first)))
 }
@@ -84,13 +94,16 @@ export function decidedWords({ shown, events }: Group<ActOf<'decided'>>): Words 
   const isCounted = (decision.type === 'keeps' || decision.type === 'acts') && !decision.isFault
   const others = isCounted ? othersText(similar!, kind) : []
   const { action } = last.act.decision
-  const actor = first.act.decision.action === action ? sentenceStart(deciderOf(shown)) : `Later, ${whom(shown.actor)}`
+  const actor =
+    first.act.decision.action === action ? prose`${who(shown.actor)}${placeOf(shown)}` : `Later, ${whom(shown.actor)}`
   return {
     ...decisionTitle(decision, shown.actor),
     sentence: joined([...new Set(sentences)], ' '),
     forms: [joined(ownSentences, ' '), sentenceOf(last), prose`${actor} ${action}.`].map((form) =>
       joined([form, ...others], ' '),
     ),
+    briefReason: briefReasonOf(last),
+    deed: { action },
   }
 }
 
@@ -119,12 +132,12 @@ function waitText(wait: Wait, actor: string): Prose {
   // The clause is in the present tense, and no longer holds.
   if (wait.type === 'decision') return prose`. At that time, ${whom(actor)} reported that ${wait.decision.saw}.`
   if (wait.connection) return prose` to connect. ${failureText(wait.connection)}`
-  return ` for a name lookup, which depends on ${objectsText([wait.target])}.`
+  return prose` for a name lookup, which depends on ${objectsText([wait.target])}.`
 }
 
-function awaitedText({ wait, supply }: Handover, actor: string): string {
+function awaitedText({ wait, supply }: Handover, actor: string): Prose {
   if (wait.type === 'absence') return ` for ${whom(actor)}`
-  return supply ? ` for ${objectsText([supply])}` : ''
+  return supply ? prose` for ${objectsText([supply])}` : ''
 }
 
 /** Says since when an object had waited. A fault's title does not fit into a sentence. */
@@ -132,12 +145,12 @@ function sinceText(from: Handover['from']): Prose {
   return from?.invocation ? prose` ever since you ran ${code(from.title)}` : ''
 }
 
-function nextText({ wait, supply }: Handover, actor: string, object: ObjectKey): string {
+function nextText({ wait, supply }: Handover, actor: string, object: ObjectKey): Prose {
   if (wait.type === 'absence') return `Now ${whom(actor)} catches up on the work that it missed.`
   if (wait.type === 'call') return 'After the change, it tries again.'
   if (!supply) return 'Now the wait is over.'
   if (supply === object) return `After this change, ${whom(actor)} checks it again.`
-  return `${who(actor)} finds the change to ${objectsText([supply])} on its next attempt.`
+  return prose`${who(actor)} finds the change to ${objectsText([supply])} on its next attempt.`
 }
 
 export function resumedWords(group: Group<ActOf<'resumed'>>): Words {

@@ -148,7 +148,12 @@ export interface StoryEvent<A extends Act = Act> extends Observation<A>, EventRo
   readonly after: readonly StoryEvent[]
   /** The last earlier main event on each of its objects. No chapter may tell it before them. */
   readonly predecessors: readonly StoryEvent[]
+  /** Of the whole story, so it is set when all events are known. */
+  ages: Ages | undefined
 }
+
+/** The two ReplicaSets of a rollout differ only in a hash, so chapters tell them apart by their age. */
+export type Ages = ReadonlyMap<ObjectKey, 'new' | 'old'>
 
 /** An event this long after its causes waited for something. */
 export const waitMs = 2_000

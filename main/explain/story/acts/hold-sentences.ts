@@ -55,7 +55,7 @@ function scalingHeld({ workload, replicas, direction, metric, rule }: ScalingHol
   const subject = metric ? prose`Metric ${code(metric.name)}` : 'The load'
   const target = metric ? `its target of ${metric.target}` : 'its target'
   const reading = prose`${subject} is ${side} ${target}`
-  const keeps = `the autoscaler keeps ${objectsText([workload])} at ${counted(replicas, 'replica')}`
+  const keeps = prose`the autoscaler keeps ${objectsText([workload])} at ${counted(replicas, 'replica')}`
   const behavior = direction === 'up' ? 'scaleUp' : 'scaleDown'
   switch (rule.name) {
     case 'maxReplicas':

@@ -14,7 +14,7 @@ import type { RuleChange } from '../../../../preload/contract/topics/node-networ
 import { counted, rateText } from '../../../text/number.ts'
 import { code, prose, type Prose } from '../../../text/marked-text.ts'
 import type { ActOf } from './event.ts'
-import { listed, listedNames, objectsText, oneOr, reasoned, who, whom, type Group, type Words } from './phrases.ts'
+import { deedSentence, listed, listedNames, objectsText, oneOr, who, whom, type Group, type Words } from './phrases.ts'
 
 const removalStates: Readonly<Record<string, string>> = { terminating: 'terminating', unready: 'not Ready' }
 
@@ -65,7 +65,7 @@ export function endpointsWords({ events, shown }: Group<ActOf<'endpoints'>>): Wo
   const sentenceOf = (names: Prose): Prose =>
     state
       ? prose`${names} ${are} ${state}, so ${actor} removes ${them} from ${endpoints}.${rest}`
-      : reasoned(actor, cause, prose`removes ${names} from ${endpoints}`)
+      : deedSentence(shown.actor, { cause, action: prose`removes ${names} from ${endpoints}` })
   return {
     title: 'Endpoints withdrawn',
     ...wordsOf(sentenceOf, (names) => prose`removes ${names} from`),

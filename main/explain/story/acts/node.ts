@@ -3,6 +3,7 @@ import { machineOf } from '../../../../preload/contract/process-id.ts'
 import { causeClause, secondsText } from '../../../../preload/contract/shutdown-text.ts'
 import type { CallRecord } from '../../../../preload/contract/topics/node.ts'
 import { code, joined, prose, type Prose } from '../../../text/marked-text.ts'
+import { paragraph } from '../../../text/sentences.ts'
 import type { ActOf } from './event.ts'
 import { listed, listedNames, messageText, named, objectsText, oneOr, type Group, type Words } from './phrases.ts'
 
@@ -37,7 +38,7 @@ export function laneWords(group: Group<ActOf<'admitted' | 'held' | 'synced'>>): 
       noun: 'Pod',
       title: 'synced',
       sentence: prose`The spec of ${pods} has changed. ${kubelet} compares the new spec with the running containers.`,
-      clause: { does: (object) => `the kubelet notices the change to ${object}` },
+      clause: { does: (object) => prose`the kubelet notices the change to ${object}` },
     }
   const found = discoveryText(group)
   const mounts = group.events.every(({ act }) =>
@@ -51,16 +52,16 @@ export function laneWords(group: Group<ActOf<'admitted' | 'held' | 'synced'>>): 
     forms: [prose`${kubelet} ${found}, and asks the runtime to run ${them}.`],
     clause: lane.static
       ? { does: (object) => prose`the kubelet reads the ${oneOr(group, 'manifest', 'manifests')} of ${object}` }
-      : { does: (object) => `the kubelet admits ${object}`, isDetail: true },
+      : { does: (object) => prose`the kubelet admits ${object}`, isDetail: true },
   }
 }
 
 const hookClauses = {
-  running: ' It runs the `preStop` hook before it sends the stop signal.',
-  done: ' The `preStop` hook runs first, and then the stop signal is sent.',
-  failed: ' The `preStop` hook fails, but the stop signal is still sent.',
-  overran: ' The `preStop` hook uses up the grace period, so the kubelet stops waiting for it.',
-  skipped: ' No time is left for the `preStop` hook.',
+  running: 'It runs the `preStop` hook before it sends the stop signal.',
+  done: 'The `preStop` hook runs first, and then the stop signal is sent.',
+  failed: 'The `preStop` hook fails, but the stop signal is still sent.',
+  overran: 'The `preStop` hook uses up the grace period, so the kubelet stops waiting for it.',
+  skipped: 'No time is left for the `preStop` hook.',
 }
 
 function graceText({ shutdown: { grace, containers } }: ActOf<'shut down'>, withValues = false): Prose {
@@ -68,11 +69,11 @@ function graceText({ shutdown: { grace, containers } }: ActOf<'shut down'>, with
   const hook = outcomes.find((outcome) => outcome === 'failed' || outcome === 'overran') ?? outcomes[0]
   const cut = grace?.isShortened ? 'shortened to a total of ' : ''
   const period =
-    grace && containers.length > 0 ? ` The grace period is ${cut}${secondsText(grace.until - grace.from)}.` : ''
+    grace && containers.length > 0 ? `The grace period is ${cut}${secondsText(grace.until - grace.from)}.` : ''
   const [only, ...others] = containers.flatMap(({ preStop }) => preStop ?? [])
   if (withValues && period && hook === 'done' && only?.until !== undefined && others.length === 0)
     return prose`${period} The ${code('preStop')} hook (${code(only.text)}) runs first and uses ${secondsText(only.until - only.from)} of that time. Then the stop signal is sent.`
-  return `${period}${hook ? hookClauses[hook] : ''}`
+  return paragraph(period, hook && hookClauses[hook])
 }
 
 export function shutdownWords(group: Group<ActOf<'shut down'>>): Words {
@@ -94,19 +95,20 @@ export function shutdownWords(group: Group<ActOf<'shut down'>>): Words {
   const hasHook = shutdown.containers.some(({ preStop }) => preStop)
   const [graceSentences = ''] = grace ?? []
   // The chapter has already told of the deletion.
-  const withHook = shutdown.cause === 'deleted' ? graceSentences.trim() : reason + graceSentences
+  const withHook = shutdown.cause === 'deleted' ? graceSentences : paragraph(reason, graceSentences)
   return {
     ...title,
-    sentence: reason + graceSentences,
+    sentence: paragraph(reason, graceSentences),
     forms: [...(hasHook && grace ? [withHook] : []), reason, prose`The kubelet stops ${what}.`],
-    clause: shutdown.cause === 'deleted' && !hasHook ? { does: (object) => `the kubelet stops ${object}` } : undefined,
+    clause:
+      shutdown.cause === 'deleted' && !hasHook ? { does: (object) => prose`the kubelet stops ${object}` } : undefined,
   }
 }
 
 const podName = ({ pod }: CallRecord): string => pod?.split('/')[1] ?? ''
 
 /** Names a call's container within a pod that has just been named, or is called "it". */
-const containerIn = (pod: string, { container }: CallRecord): Prose =>
+const containerIn = (pod: Prose, { container }: CallRecord): Prose =>
   pod === 'it' ? prose`its container ${code(container)}` : prose`container ${code(container)} of ${pod}`
 
 function stopWords(group: Group<ActOf<'called'>>, containers: Prose): Words {

@@ -5,9 +5,10 @@ import { proseList } from '../../../api/machinery/prose-list.ts'
 import { groupBy } from '../../objects/group-by.ts'
 import { shortKind } from '../../objects/short-kind.ts'
 import { plural } from '../../../text/plural.ts'
-import { code, firstSentence, literal, prose, proseOf, quotation, type Prose } from '../../../text/marked-text.ts'
+import { code, firstSentence, literal, prose, quotation, type Prose } from '../../../text/marked-text.ts'
 import { capitalized } from '../../../../preload/contract/letter-case.ts'
-import type { Act, StoryEvent } from './event.ts'
+import { proseWordCount } from '../../../text/sentences.ts'
+import type { Act, Ages, StoryEvent } from './event.ts'
 
 /** The events of one step. They have one actor and one type. */
 export interface Group<A extends Act = Act> {
@@ -17,14 +18,25 @@ export interface Group<A extends Act = Act> {
   readonly shown: StoryEvent<A>
   /** Of distinct subjects. */
   readonly count: number
+  /** Objects that are known by their age, in place of their names. */
+  readonly ages?: Ages | undefined
 }
 
 /** A step's share of the chapter that tells how pods start or stop. */
 export type Clause = { readonly isDetail?: boolean } & (
-  | { readonly does: (pods: string) => Prose }
+  | { readonly does: (pods: Prose) => Prose }
   /** What the pods do, for one and for several. */
   | { readonly is: readonly [one: Prose, many: Prose] }
 )
+
+/** The clauses of a step's sentence, from which a chapter can write "Then it …" or "It also …". */
+export interface Deed {
+  /** In the third person: "creates 2 Pods". */
+  readonly action: Prose
+  readonly cause?: Prose | undefined
+  /** The action after another of its sort: "creates 2 other Pods". */
+  readonly repeated?: Prose | undefined
+}
 
 /** A step in words. */
 export interface Words {
@@ -35,6 +47,9 @@ export interface Words {
   readonly sentence: Prose
   /** For the chapter, the longest first. By default the sentence. Without any, it is only a step. */
   readonly forms?: readonly Prose[]
+  /** Its shortest form that still has the reason, if that is not among `forms`. */
+  readonly briefReason?: Prose | undefined
+  readonly deed?: Deed | undefined
   readonly clause?: Clause | undefined
   /** Its title is the chapter's, although it is not the first step. */
   readonly isHeading?: boolean
@@ -51,8 +66,12 @@ export function listed(values: readonly Prose[]): Prose {
 export const listedNames = (names: readonly string[]): Prose => listed(names.map(code))
 
 /** Names one object with its kind, or counts several: "3 Pods". */
-export const named = ({ count, shown }: Group, noun: string): Prose =>
-  count > 1 ? `${count} ${plural(shortKind(noun))}` : prose`${shortKind(noun)} ${code(shown.subject)}`
+export function named({ count, shown: { act, subject, write }, ages }: Group, noun: string): Prose {
+  if (count > 1) return `${count} ${plural(shortKind(noun))}`
+  const age = write && ages?.get(write.object)
+  if (age) return `${act.type === 'created' ? 'a' : 'the'} ${age} ${noun}`
+  return prose`${shortKind(noun)} ${code(subject)}`
+}
 
 /** Names objects by kind, as marked text. A kind with more than `namedMax` objects is counted: "3 Pods". */
 export function objectsText(objects: readonly ObjectKey[], namedMax = 2): Prose {
@@ -64,7 +83,7 @@ export function objectsText(objects: readonly ObjectKey[], namedMax = 2): Prose 
   return texts.length > 4 ? `${new Set(objects).size} objects` : proseList(texts, 4)
 }
 
-export const oneOr = ({ count }: Pick<Group, 'count'>, one: Prose, many: string): Prose => (count > 1 ? many : one)
+export const oneOr = ({ count }: Pick<Group, 'count'>, one: Prose, many: Prose): Prose => (count > 1 ? many : one)
 
 const properNames: Readonly<Record<string, string>> = {
   etcd: 'etcd',
@@ -76,45 +95,33 @@ const properNames: Readonly<Record<string, string>> = {
   orrery: 'Orrery',
 }
 
-/** Names an actor at the start of a sentence. */
-export const who = (actor: string): string => (Object.hasOwn(properNames, actor) ? properNames[actor]! : `The ${actor}`)
-/** Names an actor inside a sentence. */
-export const whom = (actor: string): string => who(actor).replace(/^The /, 'the ')
+const properName = (actor: string): string | undefined =>
+  Object.hasOwn(properNames, actor) ? properNames[actor] : undefined
 
-/** Capitalizes an actor's article, but never a name such as etcd. */
-export const sentenceStart = (actor: string): string => actor.replace(/^the /, 'The ')
+/** Names an actor at the start of a sentence. A name such as etcd gets no capital. */
+export const who = (actor: string): string => properName(actor) ?? `The ${actor}`
+/** Names an actor inside a sentence. */
+export const whom = (actor: string): string => properName(actor) ?? `the ${actor}`
 
 /** A sentence with more words is split in two. */
 const sentenceWordsMax = 28
 
 /** Joins a cause and what an actor does about it. `actor` is as it stands inside a sentence: "the kubelet". */
-export function reasoned(actor: Prose, cause: string | undefined, action: Prose): Prose {
-  if (!cause) return prose`${sentenceStart(actor)} ${action}.`
+export function reasoned(actor: Prose, cause: Prose, action: Prose, isCompound = false): Prose {
   const sentence = prose`${capitalized(cause)}, so ${actor} ${action}.`
-  const isLong = proseOf(firstSentence(sentence)).split(' ').length > sentenceWordsMax
-  const hasOwnCause = /, (so|because) /.test(proseOf(cause))
-  const endsInQuotation = cause.endsWith('”')
-  return isLong || hasOwnCause || endsInQuotation ? prose`${capitalized(cause)}. So ${actor} ${action}.` : sentence
+  const isLong = proseWordCount(firstSentence(sentence)) > sentenceWordsMax
+  return isLong || isCompound ? prose`${capitalized(cause)}. So ${actor} ${action}.` : sentence
 }
 
-/** Words an action with its cause, and also without it, for a chapter that has no room. */
-export function withForms(
-  actor: string,
-  cause: string | undefined,
-  action: Prose,
-): Required<Pick<Words, 'sentence' | 'forms'>> {
-  const sentence = reasoned(actor, cause, action)
-  return { sentence, forms: [sentence, reasoned(actor, undefined, action)] }
+export function deedOf(group: Group, noun: string, does: (objects: Prose) => Prose): Deed {
+  const { count, shown } = group
+  const repeated = count > 1 ? does(`${count} other ${plural(shortKind(noun))}`) : undefined
+  return { action: does(named(group, noun)), cause: shown.saw, repeated }
 }
 
-/** Removes a marked text's final period. A long text is cut between words, and never inside a marked name. */
-export function clipped(text: string, lengthMax: number): string {
-  if (text.length <= lengthMax) return text.replace(/\.$/, '')
-  const kept = proseOf(text)
-    .slice(0, lengthMax)
-    .replace(/[\s,;:]+\S*$/, '')
-  return `${text.slice(0, kept.length)} […]`
-}
+/** Says what an actor does, and why if that is known. */
+export const deedSentence = (actor: string, { action, cause }: Deed): Prose =>
+  cause ? reasoned(whom(actor), cause, action) : prose`${who(actor)} ${action}.`
 
 /** Shortens a plain message of a component, so that it can stand in a marked sentence. */
 export const messageText = (message: string, lengthMax = Infinity): Prose =>
@@ -126,7 +133,7 @@ export const messageText = (message: string, lengthMax = Infinity): Prose =>
 
 /** Quotes a plain message of a component, as a sentence that follows ours. */
 export const messageSentence = (message: string, lengthMax = Infinity): Prose =>
-  prose`${quotation(messageText(message, lengthMax).trim())}.`
+  prose`${quotation(messageText(message.trim(), lengthMax))}.`
 
 /** A fault's title is quoted, since it is no name. */
 export const commandName = ({ title, invocation }: CommandName): Prose =>

@@ -3,7 +3,7 @@ import { sizeText } from '../../../api/client/loop/wording.ts'
 import { code, prose, type Prose } from '../../../text/marked-text.ts'
 import { waitingMeanings } from '../../objects/waiting-meanings.ts'
 import type { ActOf } from './event.ts'
-import { messageSentence, named, oneOr, reasoned, who, whom, type Group, type Words } from './phrases.ts'
+import { deedOf, deedSentence, messageSentence, named, oneOr, who, type Group, type Words } from './phrases.ts'
 import { writeSentence } from './write-sentences.ts'
 
 const results = {
@@ -55,7 +55,7 @@ export function waitingWords(group: Group<ActOf<'waiting'>>): Words {
     title: act.reason,
     isHeading: !isBackOff,
     sentence: prose`${who(actor)} ${meaning} ${container} in ${named(group, 'Pod')} (${act.reason}).${message}`,
-    forms: [short + message, short],
+    forms: [prose`${short}${message}`, short],
   }
 }
 
@@ -87,9 +87,9 @@ function kubeletSentence(group: Group<ActOf<'phase'>>): Prose {
 export function phaseWords(group: Group<ActOf<'phase'>>): Words {
   const { act, actor, saw } = group.shown
   const { phase, isProbed } = act
-  const action = prose`${actor === 'kubelet' ? 'reports' : 'marks'} ${named(group, 'Pod')} as ${phase}`
+  const deed = deedOf(group, 'Pod', (pods) => prose`${actor === 'kubelet' ? 'reports' : 'marks'} ${pods} as ${phase}`)
   const whole = group.events.every((event) => event.saw === saw) ? writeSentence(group) : undefined
-  const sentence = actor === 'kubelet' ? kubeletSentence(group) : (whole ?? reasoned(whom(actor), saw, action))
+  const sentence = actor === 'kubelet' ? kubeletSentence(group) : (whole ?? deedSentence(actor, deed))
   const is = isProbed
     ? (['passes its readiness probe', 'pass their readiness probes'] as const)
     : (['becomes Ready', 'become Ready'] as const)
@@ -98,7 +98,8 @@ export function phaseWords(group: Group<ActOf<'phase'>>): Words {
     title: phase,
     result: results[phase],
     sentence,
-    forms: [sentence, prose`${who(actor)} ${action}.`],
+    deed,
+    forms: [sentence, deedSentence(actor, { action: deed.action })],
     clause: phase === 'Ready' ? { is } : undefined,
   }
 }

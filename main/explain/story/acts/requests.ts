@@ -3,19 +3,29 @@ import type { Pod } from '../../../api/generated/types.ts'
 import { builtInKinds } from '../../../api/kinds/registry.ts'
 import { shortText } from '../../../kernel/short-text.ts'
 import type { WriteFacts } from '../../observer/history/write-facts.ts'
-import { code, joined, literal, prose, type Prose } from '../../../text/marked-text.ts'
+import { code, joined, lengthOf, literal, prose, type Prose } from '../../../text/marked-text.ts'
 import { counted } from '../../../text/number.ts'
 import { revisionOf, type ActOf, type RequestAnswer, type StoryEvent } from './event.ts'
 import { changesOf, changesText, updateText, valueText } from '../../objects/change-words.ts'
 import { pathText } from '../../objects/field-path.ts'
 import { gistText } from './new-object.ts'
 import { plural } from '../../../text/plural.ts'
+import { paragraph } from '../../../text/sentences.ts'
 import { conditionsOf } from '../../objects/health.ts'
 import type { ApiObject } from '../../objects/object.ts'
 import { groupBy } from '../../objects/group-by.ts'
 import { shortKind } from '../../objects/short-kind.ts'
 import type { Rejection } from '../../observer/history/request-facts.ts'
-import { clipped, listed, listedNames, messageSentence, named, objectsText, type Group, type Words } from './phrases.ts'
+import {
+  deedSentence,
+  listed,
+  listedNames,
+  messageSentence,
+  named,
+  objectsText,
+  type Group,
+  type Words,
+} from './phrases.ts'
 
 const subresourceVerbs = new Map([
   ['eviction', 'evict'],
@@ -60,7 +70,7 @@ function targetText({ verb, target }: ActOf<'requested'>): Prose {
 }
 
 /** Says what the request did, whichever HTTP verb the client used for it. */
-function intentOf({ act, write }: StoryEvent<ActOf<'requested'>>): readonly [verb: string, target: string] {
+function intentOf({ act, write }: StoryEvent<ActOf<'requested'>>): readonly [verb: string, target: Prose] {
   const special = subresourceVerbs.get(act.subresource)
   if (write?.effect.type === 'deleted' && /^(patch|update)$/.test(act.verb))
     return ['remove the last finalizer of', objectsText([write.object])]
@@ -71,14 +81,14 @@ function intentOf({ act, write }: StoryEvent<ActOf<'requested'>>): readonly [ver
     return ['change the pod template of', objectsText([write!.object])]
   if (write) return [special ?? writeVerbs[write.effect.type] ?? 'change', objectsText([write.object])]
   const part = act.subresource && !special ? prose`the ${code(act.subresource)} subresource of ` : ''
-  return [special ?? userVerbs[act.verb] ?? act.verb, part + targetText(act)]
+  return [special ?? userVerbs[act.verb] ?? act.verb, prose`${part}${targetText(act)}`]
 }
 
 /** With the values, where the history still has the object's versions. */
 function detailedIntent(event: StoryEvent<ActOf<'requested'>>): Prose {
   const { effect, change, sentFields, unsetFields = [] } = event.write ?? {}
   const { before, after } = change ?? {}
-  const intent = intentOf(event).join(' ')
+  const intent = joined(intentOf(event), ' ')
   const [defaulted] = unsetFields.length > 0 ? changesOf(before, after, unsetFields) : []
   if (
     defaulted &&
@@ -88,7 +98,7 @@ function detailedIntent(event: StoryEvent<ActOf<'requested'>>): Prose {
   )
     return prose`remove the field ${code(pathText(defaulted.path))} from ${objectsText([event.write!.object])}, which resets it to its default of ${code(valueText(defaulted.after, defaulted.path))}`
   if (effect?.type === 'scaled' && (!change || changesOf(before, after).length === 1))
-    return `${intent} from ${effect.from} to ${counted(effect.to, 'replica')}`
+    return prose`${intent} from ${effect.from} to ${counted(effect.to, 'replica')}`
   if (effect?.type === 'created') return prose`${intent}${after ? gistText(after) : ''}`
   const isUpdate =
     effect && event.act.subresource !== 'approval' && (effect.type === 'scaled' || !writeVerbs[effect.type])
@@ -98,35 +108,40 @@ function detailedIntent(event: StoryEvent<ActOf<'requested'>>): Prose {
 const detailedMax = 3
 const refusalMax = 280
 
-function statusesText(events: readonly StoryEvent[]): Prose {
+/** Follows a verb: "s" for the third person. */
+type Ending = '' | 's'
+
+function statusesText(events: readonly StoryEvent[], ending: Ending): Prose {
   const statuses = new Map(
     events.map((event) => [revisionOf(event), event.write?.change?.after?.metadata.labels?.status]),
   )
   const known = [...statuses].flatMap(([revision, status]) =>
     status ? prose`revision ${revision} as ${code(status)}` : [],
   )
-  return known.length > 0 ? prose`record ${listed(known)}` : 'store the release’s new status in its Secret'
+  return known.length > 0
+    ? prose`record${ending} ${listed(known)}`
+    : `store${ending} the release’s new status in its Secret`
 }
 
 /** Each verb with its objects, which are counted if there are many. */
-function summaries(events: readonly StoryEvent<ActOf<'requested'>>[]): Prose[] {
+function summaries(events: readonly StoryEvent<ActOf<'requested'>>[], ending: Ending): Prose[] {
   return [...groupBy(events, (event) => [intentOf(event)[0]])].map(([verb, own]) => {
     const objects = own.flatMap(({ write }) => write?.object ?? [])
-    return prose`${verb} ${objects.length === own.length ? objectsText(objects) : listed(own.map((event) => intentOf(event)[1]))}`
+    return prose`${verb}${ending} ${objects.length === own.length ? objectsText(objects) : listed(own.map((event) => intentOf(event)[1]))}`
   })
 }
 
 /** With the values, and without. */
-function intentsOf(group: Group<ActOf<'requested'>>): readonly [detailed: Prose, plain: Prose] {
+function intentsOf(group: Group<ActOf<'requested'>>, ending: Ending = ''): readonly [detailed: Prose, plain: Prose] {
   const own = group.events.filter((event) => revisionOf(event) === undefined)
   const record = group.events.find((event) => revisionOf(event) !== undefined && event.write?.effect.type === 'created')
   const isStatus = own.length === 0 && !record && group.shown.write?.effect.type === 'updated'
-  if (isStatus) return [statusesText(group.events), statusesText(group.events)]
+  if (isStatus) return [statusesText(group.events, ending), statusesText(group.events, ending)]
   const events = own.length > 0 || record ? own : group.events
-  const first = record ? [`record revision ${revisionOf(record)} of the release`] : []
-  const plain = joined([...first, ...summaries(events)], ', and ')
+  const first = record ? [`record${ending} revision ${revisionOf(record)} of the release`] : []
+  const plain = joined([...first, ...summaries(events, ending)], ', and ')
   const isDetailed =
-    events.length <= detailedMax && events.some((event) => detailedIntent(event) !== intentOf(event).join(' '))
+    events.length <= detailedMax && events.some((event) => detailedIntent(event) !== joined(intentOf(event), ' '))
   return [isDetailed ? joined([...first, ...new Set(events.map(detailedIntent))], ', and ') : plain, plain]
 }
 
@@ -151,31 +166,21 @@ export function requestedWords(group: Group<ActOf<'requested'>>): Words {
     }
   if (act.subresource === 'eviction') return { title, sentence, forms: [prose`${client} asks to ${plain}.`] }
   const own = group.events.filter((event) => revisionOf(event) === undefined)
-  if (own.length === 0) return { title, sentence, forms: [`Helm ${plain.replace(/^\w+/, '$&s')}.`] }
+  if (own.length === 0) {
+    const deed = { action: intentsOf(group, 's')[1] }
+    return { title, sentence, deed, forms: [deedSentence(actor, deed)] }
+  }
   const subject = requesterText(group.shown)
   const [long, short] = intentsOf({ ...group, events: own })
-  const intents = own.length > 1 && long.length > short.length * 2 ? [short] : [long, short]
+  const intents = own.length > 1 && lengthOf(long) > lengthOf(short) * 2 ? [short] : [long, short]
   return { title, sentence, forms: intents.map((intent) => prose`${subject} ${intent}.`) }
 }
 
-/** The names in a rejection's cause, which is plain text because a request's own views show it too. */
-const causeNames = /(?<= )["']([^"'\s]+)["']|(?<=^budget |^the namespace | in namespace )[a-z\d.-]*[a-z\d]/g
-
-/** Marks the names in a rejection's cause, and leaves out the API server's own message, which follows a colon. */
-function causeText(cause: string): Prose {
-  const [summary = ''] = cause.split(': ')
-  if (summary.includes('`')) return literal(summary)
-  return summary
-    .replace(/^of this error$/, 'of an error')
-    .replace(causeNames, (name, quoted?: string) => code(quoted ?? name))
-}
-
-/** Says why the API server refused, as a marked clause with its full stop. The refusal's message follows, if it has one. */
-export function refusalText({ cause, detail }: Rejection): Prose {
+/** Says why the API server refused, as a clause with its full stop. The refusal's message follows, if it has one. */
+export function refusalText({ cause, detail, message }: Rejection): Prose {
   // A webhook's or a policy's message begins by naming it again.
-  const message = detail.replace(/^.*?denied (the )?request: /s, '') || cause.split(': ').slice(1).join(': ')
-  const clause = `${clipped(causeText(cause), refusalMax)}.`
-  return message ? prose`${clause} ${messageSentence(message, refusalMax)}` : clause
+  const quoted = detail.replace(/^.*?denied (the )?request: /s, '') || message
+  return paragraph(prose`${cause}.`, quoted && messageSentence(quoted, refusalMax))
 }
 
 export function rejectedWords({ shown, count }: Group<ActOf<'rejected'>>): Words {
@@ -189,16 +194,16 @@ export function rejectedWords({ shown, count }: Group<ActOf<'rejected'>>): Words
     forms: [
       prose`${rejects}, because ${refusalText(rejection)}`,
       rejection.obstacle
-        ? `${rejects} because of ${objectsText([rejection.obstacle])}.`
+        ? prose`${rejects} because of ${objectsText([rejection.obstacle])}.`
         : `${rejects} with HTTP status ${status}.`,
     ],
   }
 }
 
 export function relayedWords({ shown }: Group<ActOf<'relayed'>>): Words {
-  const { error, exitCode } = shown.act.detail
-  const relay = (shown.act.detail.relay ?? '').replace(/(?<=^the kubelet on )\S+$/, (node) => code(node))
-  const name = relay.startsWith('the kubelet') ? 'the kubelet' : 'a backend'
+  const { error, exitCode, relay: backend = '', relayNode } = shown.act.detail
+  const relay = relayNode ? prose`the kubelet on ${code(relayNode)}` : literal(backend)
+  const name = relayNode ? 'the kubelet' : 'a backend'
   if (error)
     return {
       title: `Relay to ${name} failed`,
@@ -207,16 +212,16 @@ export function relayedWords({ shown }: Group<ActOf<'relayed'>>): Words {
       // The end of a chain of errors is its cause.
       forms: [
         prose`The request fails at ${relay}. ${messageSentence(error.split(': ').slice(-3).join(': '), refusalMax)}`,
-        `The request fails at ${relay}.`,
+        prose`The request fails at ${relay}.`,
       ],
     }
-  const relayed = `The API server connects to ${relay} and relays its answer to the client.`
+  const relayed = prose`The API server connects to ${relay} and relays its answer to the client.`
   return {
     title: exitCode ? `Relayed, exit code ${exitCode}` : `Relayed to ${name}`,
     isHeading: true,
-    sentence: exitCode ? `${relayed} The command in the container exits with code ${exitCode}.` : relayed,
+    sentence: exitCode ? prose`${relayed} The command in the container exits with code ${exitCode}.` : relayed,
     forms: [
-      `The API server passes the request to ${relay}${exitCode ? `, and the command exits with code ${exitCode}` : ''}.`,
+      prose`The API server passes the request to ${relay}${exitCode ? `, and the command exits with code ${exitCode}` : ''}.`,
     ],
   }
 }
@@ -290,8 +295,10 @@ export function storedWords(group: Group): Words {
     title: outcome,
     isHeading: true,
     result: [`is ${outcome}`, `are ${outcome}`],
-    sentence:
-      prose`The API server authenticates, authorizes and admits the request. Then it ${does} ${named(group, write.kind)} ${where}. ${consequence}`.trim(),
+    sentence: paragraph(
+      prose`The API server authenticates, authorizes and admits the request. Then it ${does} ${named(group, write.kind)} ${where}.`,
+      consequence,
+    ),
     forms: consequence && group.count === 1 ? [consequence] : [],
   }
 }

@@ -28,7 +28,7 @@ import {
   type Traits,
 } from './traits.ts'
 import * as writes from './writes.ts'
-import { sentencesOf } from '../../../text/sentences.ts'
+import { paragraph, sentencesOf } from '../../../text/sentences.ts'
 
 interface Entry<A extends Act = Act> {
   /** By default, a main event with a stage of its own. */
@@ -47,7 +47,7 @@ const direction = ({ from, to }: ActOf<'scaled'>): string => (to > from ? 'up' :
 const readyReason = ({ isProbed }: ActOf<'phase'>): string =>
   isProbed ? 'the probe passes' : 'the containers are running'
 const plainly =
-  (title: string, does: (objects: string) => string) =>
+  (title: string, does: (objects: Prose) => Prose) =>
   (group: Group): Words =>
     writes.writeWords(group, title, does)
 
@@ -134,7 +134,7 @@ const table: { readonly [T in Act['type']]?: Entry<ActOf<T>> } = {
   },
   terminating: {
     role: (event) => (isPod(event) ? { stage: 'removal' } : {}),
-    words: plainly('terminating', (objects) => `deletes ${objects}`),
+    words: plainly('terminating', (objects) => prose`deletes ${objects}`),
   },
   deleted: {
     // One step for several pods must not come before the shutdown of the last.
@@ -150,10 +150,13 @@ const table: { readonly [T in Act['type']]?: Entry<ActOf<T>> } = {
     }),
     words: writes.updatedWords,
   },
-  'finalizer added': { role: minor, words: plainly('finalizer added', (objects) => `adds a finalizer to ${objects}`) },
+  'finalizer added': {
+    role: minor,
+    words: plainly('finalizer added', (objects) => prose`adds a finalizer to ${objects}`),
+  },
   'finalizer removed': {
     role: minor,
-    words: plainly('finalizer removed', (objects) => `removes its finalizer from ${objects}`),
+    words: plainly('finalizer removed', (objects) => prose`removes its finalizer from ${objects}`),
   },
   status: { role: { settles: true, ...minor }, words: writes.statusWords },
   none: { role: { weight: 'link' } },
@@ -175,11 +178,10 @@ const table: { readonly [T in Act['type']]?: Entry<ActOf<T>> } = {
     }),
     words: ({ shown: { act, actor } }) => ({
       title: `Warning: ${act.reason}`,
-      sentence:
-        prose`${who(actor)} reports a warning. ${messageSentence(act.message)}` +
-        (act.reason === 'UnexpectedJob'
-          ? ' This is usual for a Job that was created by hand, and does not stop it.'
-          : ''),
+      sentence: paragraph(
+        prose`${who(actor)} reports a warning. ${messageSentence(act.message)}`,
+        act.reason === 'UnexpectedJob' && 'This is usual for a Job that was created by hand, and does not stop it.',
+      ),
       forms: [
         prose`${who(actor)} reports a warning. ${messageSentence(act.message, warningMax)}`,
         prose`${who(actor)} reports the warning ${code(act.reason)}.`,
@@ -216,8 +218,8 @@ const table: { readonly [T in Act['type']]?: Entry<ActOf<T>> } = {
     variant: ({ state }) => state,
     words: writes.nodeWords,
   },
-  cordoned: { words: plainly('cordoned', (nodes) => `cordons ${nodes}`) },
-  uncordoned: { words: plainly('uncordoned', (nodes) => `uncordons ${nodes}`) },
+  cordoned: { words: plainly('cordoned', (nodes) => prose`cordons ${nodes}`) },
+  uncordoned: { words: plainly('uncordoned', (nodes) => prose`uncordons ${nodes}`) },
   tainted: taint,
   untainted: taint,
   reached: {
@@ -331,8 +333,14 @@ export function roleOf(event: Observation): EventRole {
   return { weight, stepKey, stage: traits.stage ?? stepKey, isRoutine, failed, continues, settles }
 }
 
-export const wordsOf = (group: Group): Words =>
-  (entryOf(group.shown).words ?? plainly('updated', (objects) => `updates ${objects}`))(group)
+/** A step names its objects, and a chapter may give their ages instead. */
+export function wordsOf(group: Group): Words {
+  const { words = plainly('updated', (objects) => prose`updates ${objects}`) } = entryOf(group.shown)
+  const { ages } = group.shown
+  const own = words(group)
+  return ages && own.forms ? { ...words({ ...group, ages }), sentence: own.sentence } : own
+}
+
 export const wordsOfOne = (event: StoryEvent): Words => wordsOf({ events: [event], shown: event, count: 1 })
 export const sawOf = (event: StoryEvent): Prose | undefined => entryOf(event).saw?.(event) ?? event.saw
 export const variantOf = (event: StoryEvent): string | undefined =>

@@ -1,5 +1,6 @@
 /** The roles that depend on several of an event's values. */
 import { kindOfKey } from '../../../api/machinery/component-record.ts'
+import { plainCause } from '../../observer/history/request-facts.ts'
 import type { ActOf, Observation, EventRole } from './event.ts'
 import { isRemoval } from '../../observer/history/write-facts.ts'
 
@@ -24,7 +25,9 @@ export const trouble = ({ about }: Observation): Traits & { stage: string } => (
 export function requestTraits({ record, write }: Observation): { stage: string } {
   const rejection = record.request?.rejection
   if (rejection)
-    return { stage: `refusal ${rejection.obstacle ?? (rejection.type === 'other' ? rejection.cause : rejection.type)}` }
+    return {
+      stage: `refusal ${rejection.obstacle ?? (rejection.type === 'other' ? plainCause(rejection) : rejection.type)}`,
+    }
   if (!write) return { stage: 'request' }
   return { stage: isRemoval(write.effect.type) ? 'deletion' : 'write' }
 }

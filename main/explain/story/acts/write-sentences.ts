@@ -2,6 +2,7 @@
 import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import type { DeletionOrder, NamedObject, WriteValues } from '../../../../preload/contract/topics/decision-values.ts'
 import { counted, seconds } from '../../../api/client/loop/wording.ts'
+import { kindOfKey } from '../../../api/machinery/component-record.ts'
 import { code, prose, type Prose } from '../../../text/marked-text.ts'
 import { shortKind } from '../../objects/short-kind.ts'
 import type { Act } from './event.ts'
@@ -19,13 +20,15 @@ interface Writes {
   /** "it" or "them". */
   readonly them: Prose
   readonly count: number
+  /** Such as "The new ReplicaSet", if the objects' owner is known by its age. */
+  readonly agedOwner: string | undefined
 }
 
 const isDeletion = ({ type }: Act): boolean => type === 'terminating' || type === 'deleted'
 const nameOf = ({ kind, name }: NamedObject): Prose => prose`${shortKind(kind)} ${code(name)}`
 const noneOrOnly = (count: number): string => (count === 0 ? 'none' : `only ${count}`)
 
-const deletionOrders: Readonly<Record<DeletionOrder, string>> = {
+const deletionOrders: Readonly<Record<DeletionOrder, Prose>> = {
   unscheduled: 'It deletes pods without a node first.',
   'not-running': 'It first deletes pods that are not running yet.',
   'not-ready': 'It first deletes pods that are not Ready.',
@@ -42,13 +45,14 @@ function podCount(
   writes: Writes,
 ): Prose | undefined {
   const { act, actor, objects } = writes
+  const subject = writes.agedOwner ?? nameOf(owner)
   if (act.type === 'created') {
-    const gap = prose`${nameOf(owner)} wants ${counted(desired, 'pod')} but has ${noneOrOnly(actual)}`
+    const gap = prose`${subject} wants ${counted(desired, 'pod')} but has ${noneOrOnly(actual)}`
     if (previous) return prose`${gap}. The previous pod, ${code(previous)}, is Ready, so ${actor} creates ${objects}.`
     return prose`${gap}, so ${actor} creates ${objects}.`
   }
   if (!isDeletion(act)) return undefined
-  const sentence = prose`${nameOf(owner)} has ${counted(actual, 'pod')} but wants ${noneOrOnly(desired)}, so ${actor} deletes ${objects}.`
+  const sentence = prose`${subject} has ${counted(actual, 'pod')} but wants ${noneOrOnly(desired)}, so ${actor} deletes ${objects}.`
   return deletionOrder ? prose`${sentence} ${deletionOrders[deletionOrder]}` : sentence
 }
 
@@ -138,10 +142,19 @@ function sentenceOf(values: WriteValues, writes: Writes): Prose | undefined {
  * controller did something else for it, such as removing a finalizer.
  */
 export function writeSentence(group: Group): Prose | undefined {
-  const { shown, events, count } = group
+  const { shown, events, count, ages } = group
   const { act, actor, write } = shown
   const isScaledInSteps = act.type === 'scaled' && events.length > 1
   if (!write?.reasonValues || isScaledInSteps) return undefined
   const objects = named(group, write.kind)
-  return sentenceOf(write.reasonValues, { act, actor: whom(actor), objects, them: oneOr(group, 'it', 'them'), count })
+  const age = write.owner && ages?.get(write.owner)
+  const agedOwner = age && `The ${age} ${kindOfKey(write.owner!)}`
+  return sentenceOf(write.reasonValues, {
+    agedOwner,
+    act,
+    actor: whom(actor),
+    objects,
+    them: oneOr(group, 'it', 'them'),
+    count,
+  })
 }

@@ -1,7 +1,7 @@
 /** The words for components' writes. */
 import { machineOf } from '../../../../preload/contract/process-id.ts'
 import { updateText } from '../../objects/change-words.ts'
-import { code, joined, prose, type Prose } from '../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../text/marked-text.ts'
 import { isFinalized, isUsers, type ActOf, type StoryEvent } from './event.ts'
 import {
   listedNames,
@@ -9,13 +9,13 @@ import {
   named,
   objectsText,
   oneOr,
-  reasoned,
-  who,
+  deedOf,
+  deedSentence,
   whom,
-  withForms,
   type Group,
   type Words,
 } from './phrases.ts'
+import { paragraph } from '../../../text/sentences.ts'
 import { writeSentence } from './write-sentences.ts'
 
 /** Says which of a step's writes a reason belongs to, where each had its own. */
@@ -30,18 +30,19 @@ export function writeWords(group: Group, title: string, does: (objects: Prose) =
   const { events, shown, count } = group
   const { actor, saw, write } = shown
   const noun = write!.kind
-  const action = does(named(group, noun))
-  const plain = prose`${who(actor)} ${action}.`
+  const deed = deedOf(group, noun, does)
+  const { action } = deed
+  const plain = deedSentence(actor, { action })
   // Two reconciles may each see one pod missing.
   const isAlike = ({ saw: own, act, record }: StoryEvent): boolean =>
     own === saw && (act.type !== 'created' || noun !== 'Pod' || record.request?.work === shown.record.request?.work)
   if (!saw || events.every(isAlike)) {
-    const sentence = writeSentence(group) ?? reasoned(whom(actor), saw, action)
-    return { noun, title, sentence, forms: [sentence, plain] }
+    const sentence = writeSentence(group) ?? deedSentence(actor, deed)
+    return { noun, title, sentence, deed, forms: [sentence, plain] }
   }
   const sentence = prose`${plain} ${whichWrite(group)} because ${saw}.`
   const explainedMax = shown.act.type === 'scaled' ? 2 : 1
-  return { noun, title, sentence, forms: count > explainedMax ? [plain] : [sentence, plain] }
+  return { noun, title, sentence, deed: { action }, forms: count > explainedMax ? [plain] : [sentence, plain] }
 }
 
 export const createdWords = (group: Group): Words => ({
@@ -58,24 +59,27 @@ export function deletedWords(group: Group): Words {
   const { actor, write } = group.shown
   const result = ['is deleted', 'are deleted'] as const
   const isForced = write!.node && group.shown.predecessors.some(({ act }) => act.type === 'terminating')
-  const removes = (objects: string): string =>
-    isForced ? `removes ${objects} from the API, without waiting for a kubelet` : `deletes ${objects}`
-  const releases = (objects: string): string =>
-    `removes the last finalizer from ${objects}, which completes the deletion`
+  const removes = (objects: Prose): Prose =>
+    isForced ? prose`removes ${objects} from the API, without waiting for a kubelet` : prose`deletes ${objects}`
+  const releases = (objects: Prose): Prose =>
+    prose`removes the last finalizer from ${objects}, which completes the deletion`
   if (actor !== 'kubelet')
     return { ...writeWords(group, 'deleted', isFinalized(group.shown) ? releases : removes), result }
   if (write!.isMirror) {
-    const does = (objects: string): string => `removes the mirror ${objects} from the API`
+    const does = (objects: Prose): Prose => prose`removes the mirror ${objects} from the API`
     return writeWords(group, 'deleted', does)
   }
+  const deed = {
+    cause: 'the containers have stopped',
+    action: prose`deletes ${named(group, write!.kind)} from the API`,
+  }
+  const sentence = deedSentence(actor, deed)
   return {
     noun: write!.kind,
     title: 'deleted',
-    ...withForms(
-      'the kubelet',
-      'the containers have stopped',
-      prose`deletes ${named(group, write!.kind)} from the API`,
-    ),
+    sentence,
+    deed,
+    forms: [sentence, deedSentence(actor, { action: deed.action })],
     clause: { is: ['is gone', 'are gone'], isDetail: true },
     isHeading: true,
     result: ['stops', 'stop'],
@@ -139,8 +143,8 @@ export function taintWords(group: Group<ActOf<'tainted' | 'untainted'>>): Words 
 export function reachedWords(group: Group<ActOf<'reached'>>): Words {
   const { state, message } = group.shown.act
   const namesVolume = state === 'Bound' && message && group.count === 1
-  const does = (objects: string): Prose =>
-    namesVolume ? prose`binds ${objects} to volume ${code(message)}` : `marks ${objects} as ${state}`
+  const does = (objects: Prose): Prose =>
+    namesVolume ? prose`binds ${objects} to volume ${code(message)}` : prose`marks ${objects} as ${state}`
   return { ...writeWords(group, state, does), isHeading: true }
 }
 
@@ -171,7 +175,7 @@ export function boundWords(group: Group<ActOf<'bound'>>): Words {
   return {
     noun: 'Pod',
     title: 'scheduled',
-    sentence: joined([binds, why, placementText(group)].filter(Boolean), ' '),
+    sentence: paragraph(binds, why, placementText(group)),
     forms: [binds],
     clause: { does: (pods) => prose`the scheduler puts ${pods} on ${nodes}` },
   }

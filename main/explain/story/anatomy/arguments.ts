@@ -2,6 +2,7 @@ import type { CommandPart } from '../../../../preload/contract/anatomy.ts'
 import { apiVersionOf, type Kind } from '../../../api/kinds/kind.ts'
 import { builtInKinds } from '../../../api/kinds/registry.ts'
 import type { Reading } from '../../../api/machinery/flags/reading.ts'
+import { plainCause } from '../../observer/history/request-facts.ts'
 import { rejectedRequests, type UserRequest } from '../read/user-requests.ts'
 import { placeholdersOf } from './placeholders.ts'
 import { infoOf } from './requests.ts'
@@ -77,7 +78,7 @@ function typeProblem(type: string, { failed, sent, partial }: Outcome): string |
   const lacking = rejectedRequests(sent).find(
     (each) => each.request.rejection?.type === 'missing-subresource' && infoOf(each).resource === kind?.plural,
   )
-  if (lacking) return lacking.request.rejection?.cause
+  if (lacking) return causeOf(lacking)
   // A field path, as `kubectl explain` takes it, follows the type.
   const isKnown = (each: string): boolean => isCategory(each) || builtInKind(each.split('.')[0] ?? '') !== undefined
   if (type.split(',').every(isKnown) || sent.some((each) => infoOf(each).resource !== '')) return undefined
@@ -86,16 +87,21 @@ function typeProblem(type: string, { failed, sent, partial }: Outcome): string |
 
 function nameProblem(name: string, { failed, sent }: Outcome): string | undefined {
   if (!failed) return undefined
-  return rejectedRequests(sent).find((each) => {
+  const rejected = rejectedRequests(sent).find((each) => {
     const type = each.request.rejection?.type
-    if (type === 'exists') return each.request.rejection?.cause.includes(`"${name}"`)
+    if (type === 'exists') return each.request.rejection?.name === name
     return (type === 'missing-object' || type === 'missing-namespace') && infoOf(each).name === name
-  })?.request.rejection?.cause
+  })
+  return causeOf(rejected)
 }
 
 export function namespaceProblem(namespace: string | undefined, { failed, sent }: Outcome): string | undefined {
   if (!failed) return undefined
-  return rejectedRequests(sent).find(
+  const rejected = rejectedRequests(sent).find(
     (each) => each.request.rejection?.type === 'missing-namespace' && infoOf(each).namespace === namespace,
-  )?.request.rejection?.cause
+  )
+  return causeOf(rejected)
 }
+
+const causeOf = (sent: UserRequest | undefined): string | undefined =>
+  sent?.request.rejection && plainCause(sent.request.rejection)

@@ -1,6 +1,7 @@
 import type { CommandAnatomy, SentRequest } from '../../../../preload/contract/anatomy.ts'
 import { requestInfoOf, type RequestInfo } from '../../../control-plane/apiserver/request-info/request-info.ts'
 import { attribute } from '../read/attribute.ts'
+import { plainCause } from '../../observer/history/request-facts.ts'
 import { codeOf, isDiscovery, existenceChecks, type UserRequest } from '../read/user-requests.ts'
 
 const requestsMax = 100
@@ -35,7 +36,7 @@ function rowOf(sent: UserRequest, isCheck: boolean): SentRequest {
     name: name || (verb === 'create' ? (writes.at(-1)?.name ?? '') : ''),
     code: codeOf(sent),
     outcome: isCheck ? 'answered' : outcomeOf(sent),
-    note: isCheck ? 'the client only checks whether it exists' : (rejection?.cause ?? ''),
+    note: isCheck ? 'the client only checks whether it exists' : ((rejection && plainCause(rejection)) ?? ''),
     count: 1,
   }
 }

@@ -1,6 +1,7 @@
 import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
+import type { WriteFacts } from '../../observer/history/write-facts.ts'
 import { contextOf } from './context.ts'
-import { isUsers, waitMs, type Observation, type EventRole, type StoryEvent } from '../acts/event.ts'
+import { isOf, isUsers, waitMs, type Ages, type Observation, type EventRole, type StoryEvent } from '../acts/event.ts'
 import { roleOf } from '../acts/table.ts'
 
 /**
@@ -13,7 +14,7 @@ export function linked(observations: readonly Observation[]): StoryEvent[] {
   const latest = new Map<string | number | undefined, StoryEvent>()
   const latestMain = new Map<ObjectKey, StoryEvent>()
   let previous: StoryEvent | undefined
-  return ordered.map((each) => {
+  const events = ordered.map((each) => {
     const { record, act, about, time, write } = each
     const { request, command } = record
     const isDecision = act.type === 'decided'
@@ -48,6 +49,23 @@ export function linked(observations: readonly Observation[]): StoryEvent[] {
     for (const key of touched) latestMain.set(key, event)
     return (previous = event)
   })
+  const ages = agesOf(events)
+  for (const event of events) if (event.write) event.ages = ages
+  return events
+}
+
+/** Finds the revisions of a story's only rollout. */
+function agesOf(events: readonly StoryEvent[]): Ages | undefined {
+  const writesOf = (type: 'created' | 'scaled'): WriteFacts[] =>
+    events.filter(isOf(type)).flatMap(({ write, stage }) => (stage === 'scale' ? write! : []))
+  const [created, ...otherCreated] = writesOf('created')
+  const [old, ...rest] = writesOf('scaled').filter(({ object }) => object !== created?.object)
+  if (!created || !old || otherCreated.length > 0 || old.owner !== created.owner) return undefined
+  if (rest.some(({ object }) => object !== old.object)) return undefined
+  return new Map([
+    [created.object, 'new'],
+    [old.object, 'old'],
+  ])
 }
 
 type Links = Pick<StoryEvent, 'causes' | 'after' | 'predecessors'>
@@ -78,6 +96,7 @@ function eventOf(observation: Observation, role: EventRole, { causes, after, pre
     causes,
     after,
     predecessors,
+    ages: undefined,
   }
 }
 

@@ -9,7 +9,7 @@ import { isOf, type StoryEvent } from '../acts/event.ts'
 import type { Snapshots } from './findings.ts'
 
 /** Explains why the command's last exec was refused, for the pod as it was then. */
-function sessionRefusal(command: Command, events: readonly StoryEvent[], snapshots: Snapshots): string | undefined {
+function sessionRefusal(command: Command, events: readonly StoryEvent[], snapshots: Snapshots): Prose | undefined {
   const { spanId = 0, session } = command.refusedSession ?? {}
   // kubectl cp goes on after its `test` has failed.
   if (!session || events.filter(isOf('requested')).some(({ order }) => order > spanId)) return undefined

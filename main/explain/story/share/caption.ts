@@ -4,7 +4,8 @@ import type { Outcome, Story } from '../../../../preload/contract/story.ts'
 import type { Countdown } from '../../../../preload/contract/topics/countdown.ts'
 import { isSystemNamespace } from '../../objects/workloads.ts'
 import type { Upcoming } from '../storyboard/upcoming.ts'
-import { code, prose, type Prose } from '../../../text/marked-text.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
+import { paragraph } from '../../../text/sentences.ts'
 
 /** The soonest countdown of the objects that a story waits for. `countdowns` is sorted, soonest first. */
 export function nextEventOf(story: Story | undefined, countdowns: readonly Countdown[]): Countdown | undefined {
@@ -20,14 +21,17 @@ export const upcomingOf = ({ object, label, wait }: Countdown, remaining: string
   when: `in ${remaining}`,
 })
 
-export const outcomeText = ({ title, sentence }: Outcome): string => prose`${title}. ${sentence}`.trim()
-
-/** Words a heading that stands beside its command, so that it does not name the command again. */
-export function titleBeside({ type, title }: Outcome, command: CommandSummary | undefined): Prose {
-  if (!command?.argv || (type !== 'refused' && type !== 'running')) return title
-  const name = [code(command.title), command.title].find((each) => title.startsWith(prose`${each} `))
-  return name ? `The command${title.slice(name.length)}` : title
+/** Writes all of an outcome's reasons as one paragraph. */
+export function reasonText({ sentence, ended }: Pick<Outcome, 'sentence' | 'ended'>): Prose {
+  const labelled = ended && prose`${ended.label}: ${ended.sentence}`
+  return ended?.isFirst ? paragraph(labelled, sentence) : paragraph(sentence, labelled)
 }
+
+export const outcomeText = (outcome: Outcome): Prose => paragraph(prose`${outcome.title}.`, reasonText(outcome))
+
+/** Chooses a heading that stands beside its command, so that it does not name the command again. */
+export const titleBeside = (outcome: Outcome, command: CommandSummary | undefined): Prose =>
+  (command?.argv && outcome.titleBeside) ?? outcome.title
 
 export const countdownSentence = ({ sentence, condition }: Countdown, remaining: string): Prose =>
   prose`In ${remaining}, ${sentence}${condition ? prose`, ${condition}` : ''}.`

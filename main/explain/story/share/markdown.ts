@@ -1,5 +1,5 @@
 import { withEnds } from '../storyboard/upcoming.ts'
-import { code, joined, markedParts, prose, type MarkedPart, type Prose } from '../../../text/marked-text.ts'
+import { code, joined, markedParts, prose, withMarks, type MarkedPart, type Prose } from '../../../text/marked-text.ts'
 import { credit, type SharedStory } from './shared-story.ts'
 import type { CallPicture } from '../../../../preload/contract/call-picture.ts'
 
@@ -31,9 +31,9 @@ function written(parts: readonly Part[]): Prose {
 const escaped = (text: string): Prose => written(withReferences(text.trim()))
 
 /** Writes a marked text, whose names stay code. Markdown has no empty code span. */
-const marked = (text: string): Prose =>
+const marked = (text: Prose): Prose =>
   written(
-    markedParts(text.trim()).flatMap((part) =>
+    markedParts(withMarks(text).trim()).flatMap((part) =>
       part.isCode ? { text: part.text || '""', isCode: true } : withReferences(part.text),
     ),
   )
@@ -49,7 +49,7 @@ function callBlocks({ parties, rows, notes }: CallPicture): Prose[] {
 }
 
 /** The picture becomes a table of each row's states, or of a call's arrows. */
-export function markdownOf({ heading, subject, summary, captions, also, board, call }: SharedStory): Prose {
+export function markdownOf({ heading, subject, summary, captions, also, board, call }: SharedStory): string {
   const rows = (board ? withEnds(board) : [])
     .filter(({ key }) => key !== 'also')
     .map(
@@ -73,5 +73,5 @@ export function markdownOf({ heading, subject, summary, captions, also, board, c
     marked(also),
     `${credit}.`,
   ]
-  return prose`${joined(blocks.filter(Boolean), '\n\n')}\n`
+  return withMarks(prose`${joined(blocks.filter(Boolean), '\n\n')}\n`)
 }

@@ -1,6 +1,6 @@
 /** Removes what must not leave the computer from a story's text. Only the lab can mask Secrets' values, and it has. */
 import { maskCredentials } from '../../../api/machinery/masking/credentials.ts'
-import { code, literal, markedParts, unmarked } from '../../../text/marked-text.ts'
+import { code, joined, literal, markedParts, unmarked, type Prose } from '../../../text/marked-text.ts'
 
 const letter = String.raw`[^\s\\/"'“”‘’\x60<>|:;,=]`
 const word = `${letter}+(?:['’]${letter}+)?`
@@ -35,10 +35,11 @@ function shortPath(found: string): string {
 const unprintable = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}\ufffe\uffff]+/gu
 
 /** Scrubs a marked text. It loses its marks if they would hide a credential or a path, or be cut with one. */
-export function scrubMarked(text: string, scrub: (text: string) => string): string {
-  const scrubbed = markedParts(text)
-    .map((part) => (part.isCode ? code(scrub(part.text)) : scrub(part.text)))
-    .join('')
+export function scrubMarked(text: Prose, scrub: (text: string) => string): Prose {
+  const scrubbed = joined(
+    markedParts(text).map((part) => (part.isCode ? code(scrub(part.text)) : scrub(part.text))),
+    '',
+  )
   const plain = scrub(unmarked(text))
   return unmarked(scrubbed) === plain ? scrubbed : literal(plain)
 }

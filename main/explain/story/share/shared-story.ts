@@ -3,28 +3,29 @@ import type { Upcoming } from '../storyboard/upcoming.ts'
 import { maskedArguments } from '../../../../preload/contract/secret-values.ts'
 import type { Story } from '../../../../preload/contract/story.ts'
 import type { Storyboard } from '../../../../preload/contract/storyboard.ts'
+import { reasonText } from './caption.ts'
 import { wordsText } from './command-text.ts'
 import { scrubber, scrubMarked } from './scrub.ts'
 import type { CallPicture } from '../../../../preload/contract/call-picture.ts'
-import type { Prose } from '../../../text/marked-text.ts'
+import { prose, type Prose } from '../../../text/marked-text.ts'
+import { paragraph } from '../../../text/sentences.ts'
 
 export interface Caption {
   /** The chapter's, which the board's marks name. No file holds it. */
   readonly key: string
-  readonly sentence: string
+  readonly sentence: Prose
   readonly failed: boolean
 }
 
-/** The heading, the summary, the captions and `also` are marked text. */
 export interface SharedStory {
-  readonly heading: string
+  readonly heading: Prose
   /** The command, the fault or the object. */
   readonly subject: string
   /** May be empty. */
-  readonly summary: string
+  readonly summary: Prose
   readonly captions: readonly Caption[]
   /** The line `Also: …`, or empty. A file has none of its chapters. */
-  readonly also: string
+  readonly also: Prose
   /** Absent if it has no rows. */
   readonly board: Storyboard | undefined
   /** In place of `board`. */
@@ -57,7 +58,7 @@ export function sharedStory(
 ): SharedStory {
   const { outcome, chapters, also, board, partial, call } = story
   const text = scrubber(labFolder, call !== undefined)
-  const marked = (sentence: Prose): string => scrubMarked(sentence, text)
+  const marked = (sentence: Prose): Prose => scrubMarked(sentence, text)
   const isRepeated = call && (call.ways.length > 1 || call.ways[0]?.count !== 1)
   const ways = isRepeated
     ? call.ways.map(({ title, count }, at) => `${count} × ${title}${at === call.way ? ' (shown)' : ''}`)
@@ -68,9 +69,9 @@ export function sharedStory(
   return {
     heading: marked(outcome.title),
     subject: sharedSubject(subject, labFolder),
-    summary: [marked(outcome.sentence), partial ? partialNote : ''].join(' ').trim(),
+    summary: paragraph(marked(reasonText(outcome)), partial && partialNote),
     captions: chapters.map(({ key, sentence, failed }) => ({ key, sentence: marked(sentence), failed })),
-    also: also ? `Also: ${marked(also.summary)}` : '',
+    also: also ? prose`Also: ${marked(also.summary)}` : '',
     board: board?.rows.length ? (JSON.parse(JSON.stringify(board), scrubbed) as Storyboard) : undefined,
     call: picture && (JSON.parse(JSON.stringify(picture), scrubbed) as CallPicture),
     upcoming: upcoming && { ...upcoming, state: text(upcoming.state) },

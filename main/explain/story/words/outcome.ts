@@ -1,7 +1,7 @@
 /** Writes the top of a story: its state, its heading, its reasons, and its links. */
 import type { Outcome, StoryLink } from '../../../../preload/contract/story.ts'
 import { counted } from '../../../text/number.ts'
-import { joined } from '../../../text/marked-text.ts'
+import { prose } from '../../../text/marked-text.ts'
 import { findingId, fixOf } from '../../diagnosis/brief.ts'
 import type { Command } from '../../observer/history/command.ts'
 import { mayBeMistake, placeholderSentence } from '../../problems/assumed/lines.ts'
@@ -12,7 +12,7 @@ import type { StoryVerdict } from '../outcome/verdict.ts'
 import { nameOf } from './headline/heading.ts'
 import { headlineOf } from './headline/headline.ts'
 import { insertedAfterFirst, type Reason } from './headline/reasons.ts'
-import { shownReasons, withSubjectsNamed } from './shown-reasons.ts'
+import { reasonTexts, shownReasons } from './shown-reasons.ts'
 
 const states: Readonly<Record<StoryVerdict['type'], Outcome['state']>> = {
   refused: 'failed',
@@ -47,7 +47,7 @@ function withAssumption(reasons: readonly Reason[], outcome: StoryOutcome): read
 /** Explains why a pod that the cluster could not remove is gone all the same. No chapter of this story says that. */
 function forceDeletionReasons({ forceDeleted }: StoryOutcome): Reason[] {
   if (!forceDeleted) return []
-  return [{ text: `${nameOf(forceDeleted.object)} stayed Terminating until you force-deleted it.` }]
+  return [{ text: prose`${nameOf(forceDeleted.object)} stayed Terminating until you force-deleted it.` }]
 }
 
 function isFailingWait({ verdict, finding }: StoryOutcome): boolean {
@@ -84,18 +84,16 @@ export function wordedOutcome(
   const isFailing = isFailingWait(outcome)
   const headline = headlineOf(outcome, { requests, isFailing, diagnoses })
   const shown = shownReasons(withAssumption(headline.reasons, outcome))
-  const reasons = [...withSubjectsNamed(shown, headline.title), ...forceDeletionReasons(outcome)]
+  const reasons = [...shown, ...forceDeletionReasons(outcome)]
   const [problem, related] = [openProblem(outcome), relatedLinks(outcome)]
   return {
     outcome: {
       type: verdict.type === 'blocked' ? 'running' : verdict.type,
       object: 'entry' in verdict && verdict.type !== 'continued' ? verdict.entry.object : undefined,
       state: isFailing ? 'failing' : states[verdict.type],
-      title: headline.title + placeholderSuffix(outcome),
-      sentence: joined(
-        reasons.map(({ text }) => text),
-        ' ',
-      ),
+      title: prose`${headline.title}${placeholderSuffix(outcome)}`,
+      ...(headline.titleBeside && { titleBeside: headline.titleBeside }),
+      ...reasonTexts(reasons, headline.title, outcome),
       isDiagnosis: finding !== undefined || reasons.some(({ isDiagnosis }) => isDiagnosis),
       ...(problem && { problem }),
       ...(later && { continuedBy: linkOf(later) }),

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { barePod } from '../outcome/testing/outcomes.ts'
-import { shownReasons, withSubjectsNamed } from './shown-reasons.ts'
+import { barePod, outcome, webPod } from '../outcome/testing/outcomes.ts'
+import { reasonTexts, shownReasons } from './shown-reasons.ts'
 
 const textsOf = (reasons) => reasons.map(({ text }) => text)
 const long = 'word '.repeat(50)
@@ -21,10 +21,21 @@ test('one more reason follows if it fits, or else its short form', () => {
   expect(textsOf(shownReasons([{ text: 'a' }, { text: long }]))).toEqual(['a'])
 })
 
-test.each([
-  ['Deployment `web`', 'The pod needs a key.', 'Pod `solo` needs a key.'],
-  ['Pod `solo`', 'The pod needs a key.', 'The pod needs a key.'],
-  ['Deployment `web`', 'The pod template is the same.', 'The pod template is the same.'],
-])('under a heading about %s, "%s" reads "%s"', (heading, text, named) => {
-  expect(textsOf(withSubjectsNamed([{ text, subject: barePod }], heading))).toEqual([named])
+const textsUnder = (heading, ...reasons) => reasonTexts(reasons, heading, outcome())
+
+test('a finding gets the name of its object, unless the reader sees that name or its workload’s', () => {
+  const text = 'The pod needs a key.'
+  expect(textsUnder('Deployment `web`', { text, subject: barePod }).sentence).toBe(`Pod \`solo\`: ${text}`)
+  expect(textsUnder('Pod `solo`', { text, subject: barePod }).sentence).toBe(text)
+  expect(textsUnder('Deployment `web`', { text, subject: webPod }).sentence).toBe(text)
+})
+
+test('a reason that has ended stands unchanged under its label', () => {
+  const [ended, holding] = [{ text: 'It finishes, and restarts.', label: 'Before' }, { text: 'It runs.' }]
+  expect(textsUnder('', holding, ended)).toEqual({
+    sentence: holding.text,
+    ended: { label: ended.label, sentence: ended.text, isFirst: false },
+  })
+  expect(textsUnder('', ended)).toMatchObject({ sentence: '', ended: { isFirst: true } })
+  expect(shownReasons([ended, { text: 'It waits.', label: 'Meanwhile' }, holding])).toEqual([ended, holding])
 })

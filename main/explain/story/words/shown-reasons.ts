@@ -1,8 +1,12 @@
 /** Chooses the reasons that stand under a story's heading, and makes them readable in that place. */
-import { kindOfKey, nameOfKey } from '../../../api/machinery/component-record.ts'
-import { code, joined, prose, proseOf, type Prose } from '../../../text/marked-text.ts'
-import { objectOf } from '../acts/event.ts'
-import { wordCount } from './chapters/fit.ts'
+import type { Outcome } from '../../../../preload/contract/story.ts'
+import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
+import { nameOfKey } from '../../../api/machinery/component-record.ts'
+import { joined, namesIn, prose, type Prose } from '../../../text/marked-text.ts'
+import { paragraph, wordCount } from '../../../text/sentences.ts'
+import { objectsText } from '../acts/phrases.ts'
+import type { StoryOutcome } from '../outcome/story-outcome.ts'
+import { nameOf } from './headline/heading.ts'
 import { firstExplanationLength, type Reason } from './headline/reasons.ts'
 
 /** The most sentences of the first explanation that are shown. */
@@ -15,7 +19,8 @@ export function shownReasons(reasons: readonly Reason[]): Reason[] {
   const length = firstExplanationLength(reasons)
   const shown = reasons.slice(0, Math.min(length, explanationSentencesMax))
   const texts = shown.map(({ text }) => text)
-  const next = reasons.slice(length).find(({ text }) => !texts.includes(text))
+  // An outcome has one label.
+  const next = reasons.slice(length).find(({ text, label }) => !texts.includes(text) && !(label && shown[0]?.label))
   if (!next || shown.length === explanationSentencesMax) return shown
   const fits = (text: Prose): boolean => wordCount(joined([...texts, text], ' ')) <= wordsMax
   if (fits(next.text)) return [...shown, next]
@@ -24,24 +29,29 @@ export function shownReasons(reasons: readonly Reason[]): Reason[] {
   return shown
 }
 
-/** After "the pod" or "the Job", these words make it part of another name. */
-const compoundTails = 'template|controller|garbage|network|security|failure|selector|anti|affinity|CIDR|IP|that|`'
-
-/** Replaces the first "the pod" with the pod's name, unless the reader has already seen that name in `before`. */
-function withSubjectNamed(reason: Reason, before: Prose): Reason {
-  const { text, event, subject = event && objectOf(event) } = reason
-  if (!subject) return reason
-  const [kind, name] = [kindOfKey(subject), code(nameOfKey(subject))]
-  const mention = new RegExp(`\\bthe ${kind}(?![\\w’'-]| (${compoundTails}))`, 'i').exec(proseOf(text))
-  if (!mention || (before + text.slice(0, mention.index)).includes(name)) return reason
-  const after = text.slice(mention.index + mention[0].length)
-  return { ...reason, text: prose`${text.slice(0, mention.index)}${kind} ${name}${after}` }
+/** Finds a finding's object, unless the reader sees its name or its workload's. In Problems, it stands above the finding. */
+function unnamedSubject(
+  { subject }: Reason,
+  names: readonly string[],
+  { familyOf }: StoryOutcome,
+): ObjectKey | undefined {
+  return subject && ![subject, familyOf(subject)].some((each) => names.includes(nameOfKey(each))) ? subject : undefined
 }
 
-/** Names each object at its first mention. In Problems, a finding stands below its object, and need not name it. */
-export function withSubjectsNamed(reasons: readonly Reason[], heading: Prose): Reason[] {
-  const named: Reason[] = []
-  for (const reason of reasons)
-    named.push(withSubjectNamed(reason, joined([heading, ...named.map(({ text }) => text)], ' ')))
-  return named
+/** Writes the reasons that hold, and under their label those that have ended. */
+export function reasonTexts(
+  reasons: readonly Reason[],
+  heading: Prose,
+  outcome: StoryOutcome,
+): Pick<Outcome, 'sentence' | 'ended'> {
+  const names = [heading, ...reasons.map(({ text }) => text)].flatMap((text) => namesIn(text))
+  const first = reasons.find(({ subject }) => subject)
+  const subject = first && unnamedSubject(first, names, outcome)
+  const textOf = (reason: Reason): Prose =>
+    subject && reason === first && !reason.label ? prose`${nameOf(subject)}: ${reason.text}` : reason.text
+  const sentence = paragraph(...reasons.filter(({ label }) => !label).map(textOf))
+  const ended = reasons.filter(({ label }) => label)
+  if (!ended[0]?.label) return { sentence }
+  const label = subject && ended[0] === first ? prose`${ended[0].label}, for ${objectsText([subject])}` : ended[0].label
+  return { sentence, ended: { label, sentence: paragraph(...ended.map(textOf)), isFirst: ended[0] === reasons[0] } }
 }

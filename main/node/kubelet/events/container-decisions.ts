@@ -64,6 +64,7 @@ export const startsEphemeral = ({ name }: Container): PodDecision => ({
 export const defersResize = (problem: string): PodDecision => ({
   type: 'waits',
   saw: prose`the pod’s new size does not fit on the node. ${quotation(literal(problem))}`,
+  isCompound: true,
   label: 'keeps its old size',
   action: 'defers the resize, and keeps the pod running at its old size',
 })

@@ -165,6 +165,7 @@ export function pullDecision(pod: Pod, { reason, image }: ImagePullFailure): Pod
   return {
     type: 'waits',
     saw: prose`image ${code(image)} cannot be pulled, because ${pullCauses[reason]}`,
+    isCompound: true,
     action: 'keeps trying to pull the image, and waits longer each time (ImagePullBackOff)',
     awaits: secrets.flatMap(({ name }) => (name ? [keyIn(pod, 'Secret', name)] : [])),
     isFault: true,

@@ -1,7 +1,7 @@
 /** Writes a chapter's text from its lines, and its title from its steps. */
-import { joined, type Prose } from '../../../../text/marked-text.ts'
+import { joined, prose, type Prose } from '../../../../text/marked-text.ts'
 import { isUsers } from '../../acts/event.ts'
-import { who, whom } from '../../acts/phrases.ts'
+import { deedSentence } from '../../acts/phrases.ts'
 import type { Line } from './fit.ts'
 import type { WordedStep } from './steps.ts'
 
@@ -13,33 +13,28 @@ function follows(line: Line, previous: Line): boolean {
   return !isWait || events.every(({ about, write }) => about[0] === last.about[0] || write?.owner === last.about[0])
 }
 
-/** Replaces the actor with `link`, such as "Then it", if the previous line begins with the same actor. */
-function continuedText(line: Line, previous: Line | undefined, link: string): Prose {
-  const [text = ''] = line.forms
-  if (!previous || !follows(line, previous)) return text
-  const actor = who(line.events![0]!.actor)
-  const isSameSubject = text.startsWith(actor) && previous.forms[0]!.startsWith(actor)
-  return isSameSubject && !text.startsWith(`${actor} on `) ? `${link}${text.slice(actor.length)}` : text
-}
+/** Tests whether a line is shown as only its actor and its action. */
+const isBare = ({ forms: [text], deed, events }: Line): boolean =>
+  deed !== undefined && text === deedSentence(events![0]!.actor, { action: deed.action })
 
-/** Replaces a cause that the previous line has just given for the same actor. Undefined if the line has its own. */
-function withoutRepeatedCause({ forms: [text = ''], events }: Line, previous: Line | undefined): string | undefined {
-  if (!events?.[0]) return undefined
-  const joint = `, so ${whom(events[0].actor)} `
-  const end = text.indexOf(joint) + joint.length
-  const isRepeated = text.includes(joint) && previous?.forms[0]?.startsWith(text.slice(0, end))
-  if (!isRepeated) return undefined
-  const action = text.slice(end)
-  const [verb] = action.split(' ')
-  const isSameVerb = previous?.forms[0]?.startsWith(`${verb} `, end)
-  return `It also ${isSameVerb ? action.replace(/^\w+ \d+ (?=[A-Z])/, '$&other ') : action}`
+/** Words a line without the cause that the previous line has just given for the same actor. */
+function withoutRepeatedCause(line: Line, previous: Line): Prose | undefined {
+  const { deed } = line
+  if (!deed?.cause || deed.cause !== previous.deed?.cause || isBare(line) || isBare(previous)) return undefined
+  const [event, earlier] = [line.events![0]!, previous.events![0]!]
+  if (event.actor !== earlier.actor) return undefined
+  return prose`It also ${(event.stepKey === earlier.stepKey && deed.repeated) || deed.action}.`
 }
 
 export function chapterText(lines: readonly Line[]): Prose {
   const texts: Prose[] = []
+  let isAfterThen = false
   for (const [index, line] of lines.entries()) {
-    const link = texts.at(-1)?.startsWith('Then it') ? 'After that, it' : 'Then it'
-    texts.push(withoutRepeatedCause(line, lines[index - 1]) ?? continuedText(line, lines[index - 1], link))
+    const previous = lines[index - 1]
+    const isContinued = previous !== undefined && isBare(previous) && isBare(line) && follows(line, previous)
+    if (isContinued) texts.push(prose`${isAfterThen ? 'After that, it' : 'Then it'} ${line.deed!.action}.`)
+    else texts.push((previous && withoutRepeatedCause(line, previous)) ?? line.forms[0] ?? '')
+    isAfterThen = isContinued && !isAfterThen
   }
   return joined(texts, ' ')
 }

@@ -1,13 +1,13 @@
 /** Makes a story's chapters from its sections, in the room that the panel has. */
 import type { Chapter } from '../../../../../preload/contract/story.ts'
-import { sentencesOf } from '../../../../text/sentences.ts'
+import { sentencesOf, wordCount } from '../../../../text/sentences.ts'
 import { joined, prose, type Prose } from '../../../../text/marked-text.ts'
 import { memo } from '../../../objects/memo.ts'
 import type { StoryEvent } from '../../acts/event.ts'
 import type { Section } from '../../fold/outline.ts'
 import { mainEvents } from '../../fold/parts.ts'
 import { chapterText, chapterTitle } from './chapter-text.ts'
-import { fitted, ranks, wordCount, type Line, type Room } from './fit.ts'
+import { fitted, ranks, type Line, type Room } from './fit.ts'
 import { linesOf, type LineOptions } from './lines.ts'
 import {
   distinctHops,
@@ -85,7 +85,7 @@ function withEssentialOpening(chapters: readonly (readonly Line[])[]): readonly 
 
 /** Keeps the first line of each topic. An object's story may repeat a topic, once for each command. */
 function withoutRepeats(chapters: readonly (readonly Line[])[], sections: readonly Section[]): Line[][] {
-  const firsts = new Map<string, Line>()
+  const firsts = new Map<Prose, Line>()
   for (const [index, lines] of chapters.entries())
     for (const line of lines) {
       const key = prose`${episodeOf(sections[index]!)} ${line.topic ?? line.forms[0] ?? ''}`
@@ -145,11 +145,6 @@ function limitedTo(limit: number, drafts: readonly Draft[]): readonly Draft[] {
   return limitedTo(limit, drafts.toSpliced(shortest.index, 2, merged(shortest.first, shortest.next)))
 }
 
-function actorOf({ isRepetition }: Section, sentence: string, main: WordedStep): string {
-  if (isRepetition) return 'several components'
-  return sentence.startsWith('You ') ? 'You' : main.step.actor
-}
-
 /** `earliest` is the previous chapter's time, because a chapter never begins before the one in front of it. */
 function chapterOf({ section, steps, lines }: Draft, earliest: number, { start, hasDeltas }: ChapterOptions): Chapter {
   const { parts, isRepetition } = section
@@ -169,7 +164,7 @@ function chapterOf({ section, steps, lines }: Draft, earliest: number, { start, 
     ...(pictured ?? main).step,
     title: isRepetition ? 'The same steps repeat' : chapterTitle(main, leading),
     sentence,
-    actor: actorOf(section, sentence, main),
+    actor: isRepetition ? 'several components' : main.step.actor,
     key: keyOf(section),
     about: [...new Set(shown.flatMap(({ step }) => step.about))],
     time,

@@ -1,9 +1,10 @@
 import { commandStepKey, type Chapter, type StoryStep } from '../../../../../preload/contract/story.ts'
 import { counted } from '../../../../api/client/loop/wording.ts'
-import { code, joined, prose, type Prose } from '../../../../text/marked-text.ts'
+import { code, prose, type Prose } from '../../../../text/marked-text.ts'
 import type { Command } from '../../../observer/history/command.ts'
 import type { Selection } from '../../../observer/history/selection.ts'
 import { processOf } from '../../../../../preload/contract/process-id.ts'
+import { paragraph } from '../../../../text/sentences.ts'
 import { commandName } from '../../acts/phrases.ts'
 import {
   codeOf,
@@ -52,7 +53,7 @@ export function withCommand(
   })
   const hasRequestCount = !partial && (sent.length > 0 || (hasEnded && apiClients.has(program)))
   const sentences = [outcomeText(command, program, hasEnded), hasRequestCount ? requestsText(command, sent) : '']
-  const opening = step(commandStepKey, 'Command', joined(sentences, ' ').trim(), command.startedAt)
+  const opening = step(commandStepKey, 'Command', paragraph(...sentences), command.startedAt)
 
   const own = new Set(sent.map(({ request }) => request.span.id))
   const isOwn = ({ spanId, actor }: StoryStep): boolean => own.has(spanId) || actor === program

@@ -1,6 +1,8 @@
 /** Shortens a story's chapters until they fit, the least important words first. */
-import { unmarked, type Prose } from '../../../../text/marked-text.ts'
+import type { Prose } from '../../../../text/marked-text.ts'
+import { wordLengths } from '../../../../text/sentences.ts'
 import type { StoryEvent } from '../../acts/event.ts'
+import type { Deed } from '../../acts/phrases.ts'
 
 /**
  * How long a line is kept. `extra` and `routine` lines are dropped first, and then `normal` ones. The others are never
@@ -19,6 +21,8 @@ export interface Line {
   readonly events?: readonly StoryEvent[]
   /** The event whose object the line names first. */
   readonly shown?: StoryEvent
+  /** Set only with `events`. */
+  readonly deed?: Deed | undefined
   /** Of the lines with one topic, only the first is shown. By default, the topic is the text. */
   readonly topic?: string | undefined
 }
@@ -32,14 +36,10 @@ export interface Room {
 const wordLengthMax = 24
 const averageWordLength = 6
 
-const wordsIn = (text: Prose): string[] => unmarked(text).split(/\s+/).filter(Boolean)
-
-export const wordCount = (text: Prose): number => wordsIn(text).length
-
 /** Measures the room that a text takes in the panel, in words of average length. */
 export const roomOf = (text: Prose): number =>
-  wordsIn(text).reduce(
-    (sum, { length }) => sum + (length > wordLengthMax ? Math.ceil(length / averageWordLength) : 1),
+  wordLengths(text).reduce(
+    (sum, length) => sum + (length > wordLengthMax ? Math.ceil(length / averageWordLength) : 1),
     0,
   )
 

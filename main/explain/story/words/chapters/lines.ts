@@ -1,5 +1,6 @@
 /** Turns each chapter's steps into the lines of its text. */
-import { firstSentence, prose, type Prose } from '../../../../text/marked-text.ts'
+import type { Prose } from '../../../../text/marked-text.ts'
+import { paragraph, withoutNumbers } from '../../../../text/sentences.ts'
 import { isDeciding } from '../../acts/deciding.ts'
 import { isUsers, type StoryEvent } from '../../acts/event.ts'
 import { placementText } from '../../acts/writes.ts'
@@ -21,7 +22,7 @@ function allForms({ words, group: { shown } }: WordedStep, everyStep: boolean): 
   const forms = words.forms ?? [words.sentence]
   const isUsersWrite = shown.act === shown.write?.effect && isUsers(shown)
   if (!everyStep || !isUsersWrite) return forms
-  return [prose`The API server accepts the request, and etcd stores the change. ${forms[0] ?? ''}`.trim()]
+  return [paragraph('The API server accepts the request, and etcd stores the change.', forms[0])]
 }
 
 /** Shortens a step whose reason already stands under the heading. The step gets no line if nothing else is left of it. */
@@ -34,7 +35,7 @@ function citedForms(step: WordedStep, forms: readonly Prose[]): readonly Prose[]
 
 /** Gives the retries of one failure the same topic, although their delays differ. */
 function topicOf({ step, group: { shown } }: WordedStep): string | undefined {
-  return step.failed && shown.act.type === 'decided' ? shown.act.decision.action.replace(/\d+ s\b/g, '') : undefined
+  return step.failed && shown.act.type === 'decided' ? withoutNumbers(shown.act.decision.action) : undefined
 }
 
 /** What a component keeps or waits for makes no sense without its reason. A wait that is never dropped may still be cut. */
@@ -53,8 +54,7 @@ function formsOf(step: WordedStep, rank: Rank, { everyStep, cited }: LineOptions
   const reasoned = forms.slice(0, -1)
   if (rank === ranks.cause) return reasoned
   if (!needsReason(step, rank)) return forms
-  const opening = firstSentence(reasoned.at(-1)!)
-  return opening.includes(', so ') ? [...reasoned, opening] : reasoned
+  return step.words.briefReason ? [...reasoned, step.words.briefReason] : reasoned
 }
 
 function lineOf(step: WordedStep, options: LineOptions): Line {
@@ -64,6 +64,7 @@ function lineOf(step: WordedStep, options: LineOptions): Line {
     rank,
     events: step.group.events,
     shown: step.group.shown,
+    deed: step.words.deed,
     topic: topicOf(step),
     isDiagnosis: step.step.isDiagnosis,
   }

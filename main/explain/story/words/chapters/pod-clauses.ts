@@ -13,7 +13,7 @@ type Pods = ReadonlySet<ObjectKey>
 
 interface Sentence {
   /** The pods, if all the clauses are about them. Otherwise each clause names its own actor. */
-  readonly subject?: string
+  readonly subject?: Prose
   readonly clauses: Prose[]
 }
 
@@ -27,7 +27,7 @@ function sentenceText({ subject, clauses }: Sentence): Prose {
   const distinct = [...new Set(clauses)]
   if (subject) return prose`${capitalized(subject)} ${proseList(distinct, distinct.length)}.`
   // Clauses with different actors are set off by commas.
-  const last = distinct.length > 1 ? prose`and ${distinct.at(-1)}` : distinct[0]
+  const last = distinct.length > 1 ? prose`and ${distinct.at(-1)}` : distinct[0]!
   return prose`${capitalized(joined([...distinct.slice(0, -1), last], ', '))}.`
 }
 

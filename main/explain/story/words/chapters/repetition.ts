@@ -1,6 +1,7 @@
 /** Counts what happened again, instead of describing it again. */
 import { proseList } from '../../../../api/machinery/prose-list.ts'
 import { plural } from '../../../../text/plural.ts'
+import { prose, type Prose } from '../../../../text/marked-text.ts'
 import { groupBy } from '../../../objects/group-by.ts'
 import { shortKind } from '../../../objects/short-kind.ts'
 import { objectOf, type StoryEvent } from '../../acts/event.ts'
@@ -25,7 +26,7 @@ function resultKey(event: StoryEvent): string {
 }
 
 /** Writes "2 more pods start" for steps that have the same noun and result. */
-function resultText(steps: readonly WordedStep[], earlierResults: ReadonlySet<string>): string {
+function resultText(steps: readonly WordedStep[], earlierResults: ReadonlySet<string>): Prose {
   const { noun = '', result } = steps[0]!.words
   const [singularVerb, pluralVerb] = result!
   const events = steps.flatMap(({ group }) => group.events)
@@ -33,8 +34,8 @@ function resultText(steps: readonly WordedStep[], earlierResults: ReadonlySet<st
   const newObjects = new Set(events.filter((event) => !earlierResults.has(resultKey(event))).map(objectOf)).size
   const times = events.filter(({ weight }) => weight === 'main').length
   const kind = noun === 'Pod' ? 'pod' : shortKind(noun)
-  if (newObjects === 0) return `${objectsText(objects, 1)} ${objects.length > 1 ? pluralVerb : singularVerb} again`
-  if (objects.length === 1 && times > 1) return `${objectsText(objects)} ${singularVerb} ${timesText(times)}`
+  if (newObjects === 0) return prose`${objectsText(objects, 1)} ${objects.length > 1 ? pluralVerb : singularVerb} again`
+  if (objects.length === 1 && times > 1) return prose`${objectsText(objects)} ${singularVerb} ${timesText(times)}`
   return newObjects > 1 ? `${newObjects} more ${plural(kind)} ${pluralVerb}` : `one more ${kind} ${singularVerb}`
 }
 
@@ -47,5 +48,5 @@ export function repetitionLines(steps: readonly WordedStep[], earlierSteps: read
   const alike = groupBy(steps.filter(isMain), ({ words: { noun, result } }) => (result ? [`${noun} ${result[0]}`] : []))
   const results = [...alike.values()].slice(0, resultsMax).map((group) => resultText(group, earlierResults))
   if (results.length === 0) return []
-  return [{ forms: [`In the same way, ${proseList(results)}.`], rank: ranks.essential, isDiagnosis: false }]
+  return [{ forms: [prose`In the same way, ${proseList(results)}.`], rank: ranks.essential, isDiagnosis: false }]
 }

@@ -14,7 +14,7 @@ import { hasRebooted, isEdited, notableRepair, unblockedEntry } from '../../outc
 import { firstResult, type StoryRule } from '../../outcome/rule.ts'
 import type { StoryOutcome } from '../../outcome/story-outcome.ts'
 import { editHeading } from './edit-heading.ts'
-import { joined, nameOf, nodeHeading, releaseHeading, staticPodsHeading } from './heading.ts'
+import { joinedClauses, nameOf, nodeHeading, releaseHeading, staticPodsHeading } from './heading.ts'
 import { objectHeading } from './object-heading.ts'
 import { faultReasons, observationReasons, plainReasons, type Reason } from './reasons.ts'
 
@@ -33,7 +33,7 @@ export interface Achievement {
 const titled = (title: Prose | undefined): Achievement | undefined => (title ? { title } : undefined)
 
 /** Describes the user's edit, if it was to a workload or a pod. */
-function workloadEditHeading(outcome: StoryOutcome): string | undefined {
+function workloadEditHeading(outcome: StoryOutcome): Prose | undefined {
   const editsWorkload = outcome.results.some((entry) => isWorkloadOrPod(entry) && isEdited(outcome, entry.object))
   return editsWorkload ? editHeading(outcome) : undefined
 }
@@ -73,7 +73,11 @@ function nodeRecovery(title: Prose, node: ObjectKey | undefined, outcome: StoryO
 function editChangedNode(outcome: StoryOutcome): Achievement | undefined {
   const node = outcome.events.findLast(isOf('node'))?.about[0]
   if (!node) return undefined
-  const title = joined(releaseHeading(outcome) ?? workloadEditHeading(outcome), 'and', nodeHeading(node, outcome))
+  const title = joinedClauses(
+    releaseHeading(outcome) ?? workloadEditHeading(outcome),
+    'and',
+    nodeHeading(node, outcome),
+  )
   return title ? nodeRecovery(title, node, outcome) : undefined
 }
 
@@ -97,10 +101,10 @@ function faultEnded(outcome: StoryOutcome): Achievement | undefined {
 }
 
 /** Puts the user's edit in front of the state that it led to, unless both are about the same workload. */
-function afterEdit(state: string, workload: ObjectKey, outcome: StoryOutcome): Prose {
+function afterEdit(state: Prose, workload: ObjectKey, outcome: StoryOutcome): Prose {
   const edit = workloadEditHeading(outcome)
   if (isEdited(outcome, workload)) return edit ?? state
-  return joined(edit, 'and', state) ?? state
+  return joinedClauses(edit, 'and', state) ?? state
 }
 
 function waitEnded(outcome: StoryOutcome): Achievement | undefined {
@@ -116,7 +120,7 @@ function problemFixed(outcome: StoryOutcome): Achievement | undefined {
   const repair = notableRepair(outcome)
   if (!repair) return undefined
   const workload = outcome.familyOf(repair.object)
-  return { title: afterEdit(`${nameOf(workload)} now works`, workload, outcome), isRecovery: true }
+  return { title: afterEdit(prose`${nameOf(workload)} now works`, workload, outcome), isRecovery: true }
 }
 
 /** The heading is about the workload that created and stopped the most pods. */
@@ -134,7 +138,7 @@ function podsChanged(outcome: StoryOutcome): Achievement | undefined {
     return { title: edit, workload: isOnlyChange ? largest.object : undefined, isRecovery: true }
   }
   const state = objectHeading(largest, outcome)
-  return { title: joined(edit, 'and', state) ?? state, workload: largest.object }
+  return { title: joinedClauses(edit, 'and', state) ?? state, workload: largest.object }
 }
 
 function objectsEdited(outcome: StoryOutcome): Achievement | undefined {
@@ -157,7 +161,7 @@ function workloadSettled(outcome: StoryOutcome): Achievement | undefined {
 
 function podSettled({ results }: StoryOutcome): Achievement | undefined {
   const pod = results.find(isWorkloadOrPod)
-  return pod && { title: `${nameOf(pod.object)} ${pod.standing === gone ? 'was stopped' : 'is running'}` }
+  return pod && { title: prose`${nameOf(pod.object)} ${pod.standing === gone ? 'was stopped' : 'is running'}` }
 }
 
 /** The cluster's own recovery comes first, then a release or a node, then a problem that ended, and last the edit itself. */

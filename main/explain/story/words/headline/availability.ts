@@ -9,29 +9,29 @@ import { isWorkload } from '../../outcome/entries.ts'
 import type { StoryOutcome } from '../../outcome/story-outcome.ts'
 import type { RequestCourse } from '../../outcome/requests.ts'
 
-export function requestsText({ target, losses, unansweredSince }: RequestCourse, isOver: boolean): string {
+export function requestsText({ target, losses, unansweredSince }: RequestCourse, isOver: boolean): Prose {
   const name = objectsText([target])
-  if (!isOver && losses.some(({ until }) => until === undefined)) return `Requests to ${name} are failing.`
+  if (!isOver && losses.some(({ until }) => until === undefined)) return prose`Requests to ${name} are failing.`
   const failed = losses.reduce((sum, loss) => sum + loss.failed, 0)
   if (failed === 0 && unansweredSince !== undefined) return prose`Some requests to ${name} have no answer yet.`
-  return `${failed > 0 ? counted(failed, 'request') : 'No requests'} to ${name} failed.`
+  return prose`${failed > 0 ? counted(failed, 'request') : 'No requests'} to ${name} failed.`
 }
 
 /** Describes the time in which a Service's clients could not connect. */
-export function downtimeText({ service, after, emptyMs, refused }: ServiceCourse): string | undefined {
+export function downtimeText({ service, after, emptyMs, refused }: ServiceCourse): Prose | undefined {
   const name = objectsText([service])
-  if (after === 0) return `${name} has no ready endpoints, so its clients cannot connect.`
-  if (emptyMs > 0) return `${name} had no ready endpoints for ${lengthText(emptyMs)}.`
-  return refused.length > 0 ? `Connections from ${objectsText(refused)} to ${name} failed.` : undefined
+  if (after === 0) return prose`${name} has no ready endpoints, so its clients cannot connect.`
+  if (emptyMs > 0) return prose`${name} had no ready endpoints for ${lengthText(emptyMs)}.`
+  return refused.length > 0 ? prose`Connections from ${objectsText(refused)} to ${name} failed.` : undefined
 }
 
-export function serviceText({ service, before, after, least }: ServiceCourse): string | undefined {
+export function serviceText({ service, before, after, least }: ServiceCourse): Prose | undefined {
   const name = objectsText([service])
   const endpoints = counted(after, 'ready endpoint')
   if (least === 0 && (before > 0 || after === 0)) return undefined
-  if (before !== after) return `${name} now has ${endpoints}${before > 0 ? ` instead of ${before}` : ''}.`
-  if (least < before) return `For a while, ${name} had only ${counted(least, 'ready endpoint')}.`
-  return `${name} had at least ${endpoints} the whole time.`
+  if (before !== after) return prose`${name} now has ${endpoints}${before > 0 ? ` instead of ${before}` : ''}.`
+  if (least < before) return prose`For a while, ${name} had only ${counted(least, 'ready endpoint')}.`
+  return prose`${name} had at least ${endpoints} the whole time.`
 }
 
 /** States how many pods stayed ready during a rollout. */

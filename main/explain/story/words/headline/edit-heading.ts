@@ -30,12 +30,12 @@ export interface Edits {
   readonly last: WriteFacts
   readonly objects: readonly ObjectKey[]
   /** The objects, as the start of a sentence. */
-  readonly subject: string
+  readonly subject: Prose
   /** The form of "to be" that agrees with the subject. */
   readonly was: 'was' | 'were'
 }
 
-function subjectOf(objects: readonly ObjectKey[]): string {
+function subjectOf(objects: readonly ObjectKey[]): Prose {
   if (objects.length === 1) return nameOf(objects[0]!)
   const names = [objectsText(objects), objectsText(objects, 1)].find(
     (text) => unmarked(text).length <= subjectLengthMax,
@@ -65,20 +65,20 @@ const workloadsWithPods = ({ outcome, objects }: Edits): Entry[] =>
     (entry) => isWorkloadOrPod(entry) && objects.includes(entry.object) && outcome.podChanges.has(entry.object),
   )
 
-function reverted({ outcome: { reversal, events }, last }: Edits): string | undefined {
+function reverted({ outcome: { reversal, events }, last }: Edits): Prose | undefined {
   if (!reversal) return undefined
   const { effect, object } = reversal.write!
   const name = nameOf(last.object)
   if (effect.type === 'created')
-    return object === last.object ? `${name} was deleted, but came back` : `${name} was replaced`
+    return object === last.object ? prose`${name} was deleted, but came back` : prose`${name} was replaced`
   const writes = events.filter(({ write }) => write?.object === last.object)
   if (effect.type === 'scaled')
-    return `${name} was scaled again, to ${counted(writes.findLast(isOf('scaled'))!.act.to, 'replica')}`
-  if (last.effect.type !== 'created') return `Your change to ${objectsText([last.object])} was undone`
+    return prose`${name} was scaled again, to ${counted(writes.findLast(isOf('scaled'))!.act.to, 'replica')}`
+  if (last.effect.type !== 'created') return prose`Your change to ${objectsText([last.object])} was undone`
   const state = writes.find(isOf('reached'))?.act.state
-  if (state === 'Complete') return `${name} completed, and was then deleted`
-  if (state === 'Failed') return `${name} failed, and was then deleted`
-  return state ? `${name} became ${state}, and was then deleted` : `${name} was created, and then deleted`
+  if (state === 'Complete') return prose`${name} completed, and was then deleted`
+  if (state === 'Failed') return prose`${name} failed, and was then deleted`
+  return state ? prose`${name} became ${state}, and was then deleted` : prose`${name} was created, and then deleted`
 }
 
 function drained({ outcome: { command, edits, events } }: Edits): Prose | undefined {
@@ -88,24 +88,24 @@ function drained({ outcome: { command, edits, events } }: Edits): Prose | undefi
   return node && prose`Node ${code(node)} was drained`
 }
 
-function deleted({ outcome, last, objects, subject, was }: Edits): string | undefined {
+function deleted({ outcome, last, objects, subject, was }: Edits): Prose | undefined {
   if (!areAll(outcome, 'deleted', 'terminating')) return undefined
   const { familyOf, podChanges, targets } = outcome
   const hasReplacement = (pod: ObjectKey): boolean =>
     pod !== familyOf(pod) && Boolean(podChanges.get(familyOf(pod))?.created.size)
-  if (last.kind === 'Pod' && objects.every(hasReplacement)) return `${subject} ${was} replaced`
+  if (last.kind === 'Pod' && objects.every(hasReplacement)) return prose`${subject} ${was} replaced`
   const recreated = targets.filter(({ object, standing }) => objects.includes(object) && standing !== gone)
-  if (recreated.length === 0) return `${subject} ${objects.length > 1 ? 'are' : 'is'} gone`
-  if (recreated.length === objects.length) return `${subject} ${was} deleted, but came back`
-  return `${subject} were deleted, and ${recreated.length} of them came back`
+  if (recreated.length === 0) return prose`${subject} ${objects.length > 1 ? 'are' : 'is'} gone`
+  if (recreated.length === objects.length) return prose`${subject} ${was} deleted, but came back`
+  return prose`${subject} were deleted, and ${recreated.length} of them came back`
 }
 
-function paused(edits: Edits): string | undefined {
+function paused(edits: Edits): Prose | undefined {
   const change = stopSwitchOf(edits)
-  return change?.isOn ? `${edits.subject} is ${change.state}` : undefined
+  return change?.isOn ? prose`${edits.subject} is ${change.state}` : undefined
 }
 
-function oneWorkload(edits: Edits): string | undefined {
+function oneWorkload(edits: Edits): Prose | undefined {
   const { outcome } = edits
   const [workload, ...others] = workloadsWithPods(edits)
   if (!workload || others.length > 0) return undefined
@@ -114,55 +114,55 @@ function oneWorkload(edits: Edits): string | undefined {
   return hasChangedPods || areAll(outcome, 'created', 'scaled') ? objectHeading(workload, outcome) : undefined
 }
 
-function newWorkloads(edits: Edits): string | undefined {
+function newWorkloads(edits: Edits): Prose | undefined {
   const workloads = workloadsWithPods(edits)
   const areRunning = workloads.length > 1 && workloads.every(({ standing }) => standing.mark === 'running')
   if (!areRunning || !areAll(edits.outcome, 'created')) return undefined
-  return `${capitalized(objectsText(workloads.map(({ object }) => object)))} are running`
+  return prose`${capitalized(objectsText(workloads.map(({ object }) => object)))} are running`
 }
 
-function boundOrIssued({ outcome, last, objects, subject }: Edits): string | undefined {
+function boundOrIssued({ outcome, last, objects, subject }: Edits): Prose | undefined {
   const state = outcome.events.filter(isOf('reached')).findLast(({ write }) => write!.object === last.object)?.act.state
   if (objects.length > 1 || (state !== 'Bound' && state !== 'Issued')) return undefined
-  return state === 'Bound' ? `${subject} is bound` : `A certificate was issued for ${objectsText(objects)}`
+  return state === 'Bound' ? prose`${subject} is bound` : prose`A certificate was issued for ${objectsText(objects)}`
 }
 
-function created({ outcome, subject, was }: Edits): string | undefined {
-  return areAll(outcome, 'created') ? `${subject} ${was} created` : undefined
+function created({ outcome, subject, was }: Edits): Prose | undefined {
+  return areAll(outcome, 'created') ? prose`${subject} ${was} created` : undefined
 }
 
-function severalObjects({ outcome, objects, subject }: Edits): string | undefined {
+function severalObjects({ outcome, objects, subject }: Edits): Prose | undefined {
   if (objects.length === 1) return undefined
-  if (areAll(outcome, 'scaled')) return `${subject} were scaled`
-  return areAll(outcome, 'updated') ? `${subject} were updated` : `${subject} were applied`
+  if (areAll(outcome, 'scaled')) return prose`${subject} were scaled`
+  return areAll(outcome, 'updated') ? prose`${subject} were updated` : prose`${subject} were applied`
 }
 
-function cordonedOrTainted({ last: { effect }, subject }: Edits): string | undefined {
-  if (effect.type === 'untainted') return `${subject} had a taint removed`
-  if (effect.type === 'uncordoned') return `${subject} is no longer cordoned`
-  return isOneOf(effect.type, 'cordoned', 'tainted') ? `${subject} is ${effect.type}` : undefined
+function cordonedOrTainted({ last: { effect }, subject }: Edits): Prose | undefined {
+  if (effect.type === 'untainted') return prose`${subject} had a taint removed`
+  if (effect.type === 'uncordoned') return prose`${subject} is no longer cordoned`
+  return isOneOf(effect.type, 'cordoned', 'tainted') ? prose`${subject} is ${effect.type}` : undefined
 }
 
-function resumed(edits: Edits): string | undefined {
-  return stopSwitchOf(edits) ? `${edits.subject} was resumed` : undefined
+function resumed(edits: Edits): Prose | undefined {
+  return stopSwitchOf(edits) ? prose`${edits.subject} was resumed` : undefined
 }
 
-function orphaned({ outcome, last, subject }: Edits): string | undefined {
+function orphaned({ outcome, last, subject }: Edits): Prose | undefined {
   const isReleased = outcome.events.filter(isOf('released')).some(({ write }) => write!.object === last.object)
-  return isReleased ? `${subject} no longer has an owner` : undefined
+  return isReleased ? prose`${subject} no longer has an owner` : undefined
 }
 
-function notRolledOut({ outcome: { openDecisions, results }, last, subject }: Edits): string | undefined {
+function notRolledOut({ outcome: { openDecisions, results }, last, subject }: Edits): Prose | undefined {
   const isWorkloadEdit = results.some((entry) => entry.object === last.object && isWorkload(entry))
-  return isWorkloadEdit && openDecisions.length > 0 ? `${subject} was updated, but its pods were not` : undefined
+  return isWorkloadEdit && openDecisions.length > 0 ? prose`${subject} was updated, but its pods were not` : undefined
 }
 
 function changed({ last, objects, subject }: Edits): Prose {
   const parts = changedPartsText(last)
-  return parts ? prose`You changed ${parts} of ${objectsText(objects)}` : `${subject} was updated`
+  return parts ? prose`You changed ${parts} of ${objectsText(objects)}` : prose`${subject} was updated`
 }
 
-export const editHeadingRules: readonly StoryRule<Edits, string>[] = [
+export const editHeadingRules: readonly StoryRule<Edits, Prose>[] = [
   reverted,
   drained,
   deleted,
@@ -180,7 +180,7 @@ export const editHeadingRules: readonly StoryRule<Edits, string>[] = [
 ]
 
 /** Returns undefined if the user wrote nothing. */
-export function editHeading(outcome: StoryOutcome): string | undefined {
+export function editHeading(outcome: StoryOutcome): Prose | undefined {
   const edits = editsOf(outcome)
   return edits && firstResult(editHeadingRules, edits)
 }

@@ -12,10 +12,14 @@ import type { StoryOutcome } from '../../outcome/story-outcome.ts'
 
 const headingLengthMax = 80
 
-export const nameOf = (object: ObjectKey): string => capitalized(objectsText([object]))
+export const nameOf = (object: ObjectKey): Prose => capitalized(objectsText([object]))
 
 /** Joins two clauses. Returns undefined if one is missing, or if the heading would be too long. */
-export function joined(first: Prose | undefined, word: 'and' | 'but', second: string | undefined): Prose | undefined {
+export function joinedClauses(
+  first: Prose | undefined,
+  word: 'and' | 'but',
+  second: Prose | undefined,
+): Prose | undefined {
   if (!first || !second) return undefined
   const heading = prose`${first}, ${word} ${second}`
   return unmarked(heading).length <= headingLengthMax ? heading : undefined
@@ -35,13 +39,13 @@ export function releaseHeading({ events }: StoryOutcome): Prose | undefined {
 }
 
 /** Describes the last change of a node's condition, or its deletion. */
-export function nodeHeading(node: ObjectKey, { events }: StoryOutcome): string | undefined {
+export function nodeHeading(node: ObjectKey, { events }: StoryOutcome): Prose | undefined {
   const last = events.findLast(
     ({ act, write }) => write?.object === node && (act.type === 'node' || act.type === 'deleted'),
   )
   if (!last) return undefined
-  if (last.act.type === 'deleted') return `${nameOf(node)} is gone`
-  return `${nameOf(node)} is ${wordsOfOne(last).title}`
+  if (last.act.type === 'deleted') return prose`${nameOf(node)} is gone`
+  return prose`${nameOf(node)} is ${wordsOfOne(last).title}`
 }
 
 /** Returns the image tags of a static pod's first container, before and after the story. */
@@ -71,13 +75,13 @@ export function staticPodsHeading({ events, results }: StoryOutcome): Prose | un
   const [tag, ...otherTags] = new Set(upgraded.map((pod) => tagsOf(pod, events).after))
   if (tag && otherTags.length === 0)
     return prose`${objectsText(upgraded, 1)} ${upgraded.length > 1 ? 'are' : 'is'} now at version ${code(tag)}`
-  return `${objectsText(running, 1)} ${running.length > 1 ? 'were restarted with their new manifests' : 'was restarted with its new manifest'}`
+  return prose`${objectsText(running, 1)} ${running.length > 1 ? 'were restarted with their new manifests' : 'was restarted with its new manifest'}`
 }
 
 /** Describes a story that changed no object of the user's. */
-export function fallbackHeading({ events, command }: StoryOutcome): string {
+export function fallbackHeading({ events, command }: StoryOutcome): Prose {
   const exec = events.find(({ act }) => act.type === 'called' && act.call.method === 'Exec')
-  if (exec) return `The command ran in ${objectsText(exec.about)}`
+  if (exec) return prose`The command ran in ${objectsText(exec.about)}`
   const work = events.filter((event) => event.weight === 'main' && !isUsers(event))
   const last = work.findLast(({ actor }) => actor === command?.start?.argv[0]) ?? work.at(-1)
   if (last?.act.type === 'connected') return prose`A connection reached ${dialedName(last.act.connection)}`

@@ -1,6 +1,8 @@
 /** Chooses a story's heading and its reasons together, by the story's verdict. */
+import { capitalized } from '../../../../../preload/contract/letter-case.ts'
+import type { CommandName } from '../../../../../preload/contract/invocation.ts'
 import { kindOfKey, nameOfKey } from '../../../../api/machinery/component-record.ts'
-import { code, prose } from '../../../../text/marked-text.ts'
+import { prose, type Prose } from '../../../../text/marked-text.ts'
 import { gone } from '../../../observer/history/standing.ts'
 import { relevance } from '../../acts/deciding.ts'
 import { isOf } from '../../acts/event.ts'
@@ -27,28 +29,32 @@ export interface HeadlineOptions {
   readonly diagnoses: boolean
 }
 
+const aboutCommand = (command: CommandName, predicate: Prose): Omit<Headline, 'reasons'> => ({
+  title: prose`${commandName(command)} ${predicate}`,
+  titleBeside: prose`The command ${predicate}`,
+})
+
 function refusedHeadline(verdict: VerdictOf<'refused'>, outcome: StoryOutcome): Headline {
   const act = verdict.failure?.act
   const isRefused = act?.type === 'rejected' && act.code !== 404 && act.code < 500
   return {
-    title: prose`${commandName(verdict.command)} ${isRefused ? 'was refused' : 'failed'}`,
+    ...aboutCommand(verdict.command, isRefused ? 'was refused' : 'failed'),
     reasons: refusedReasons(verdict, outcome),
   }
 }
 
 function blockedHeadline({ refusal }: VerdictOf<'blocked'>, { command }: StoryOutcome, diagnoses: boolean): Headline {
   const { cause, obstacle } = refusal.act.rejection
-  const name = commandName(command!)
-  const text = `${nameOf(refusal.about[0]!)} cannot be evicted, because ${cause}.`
+  const text = prose`${nameOf(refusal.about[0]!)} cannot be evicted, because ${cause}.`
   return {
-    title: diagnoses ? prose`${name} is blocked by ${objectsText([obstacle!])}` : prose`${name} is waiting`,
+    ...aboutCommand(command!, diagnoses ? prose`is blocked by ${objectsText([obstacle!])}` : 'is waiting'),
     reasons: [{ text, event: refusal, isDiagnosis: true }],
   }
 }
 
 function lostHeadline(entry: Entry, outcome: StoryOutcome): Headline {
   const { events, finding } = outcome
-  const title = `${nameOf(entry.object)} failed`
+  const title = prose`${nameOf(entry.object)} failed`
   if (!finding) return { title, reasons: [{ text: stateText(entry, true), isDiagnosis: true }] }
   const givingUp = events.filter(isOf('decided')).findLast(({ act }) => act.decision.type === 'gives-up')
   // A finding about the object itself explains less than the decision of its controller.
@@ -73,16 +79,17 @@ function continuedHeadline(
   const wasDown = kindOfKey(object) === 'Node' && fault?.failed
   // What a controller waited for meanwhile is not why a node was down.
   const wait = waits.findLast(({ failed }) => failed) ?? (wasDown ? undefined : waits.at(-1))
-  const until = commandClause(later!)
+  const until = commandClause(later!, wasDown ? nameOfKey(object) : undefined)
+  const label = wasDown ? 'Before that' : 'While it waited'
   const state = wasDown
-    ? `was ${nodeStates[fault.act.target ?? 'process']} until ${until.replace(code(nameOfKey(object)), 'it')}`
+    ? prose`was ${nodeStates[fault.act.target ?? 'process']} until ${until}`
     : prose`waited until ${until}`
   return {
     title: prose`${nameOf(family)} ${state}`,
     reasons: [
-      ...(wait ? endedExplanation('Before that,', wait.act.decision.saw, { event: wait, isDiagnosis: true }) : []),
+      ...(wait ? endedExplanation(label, capitalized(wait.act.decision.saw), { event: wait, isDiagnosis: true }) : []),
       ...plainReasons(...requests.map((course) => requestsText(course, true))),
-      ...plainReasons(standing === gone && family === object && `${nameOf(object)} no longer exists.`),
+      ...plainReasons(standing === gone && family === object && prose`${nameOf(object)} no longer exists.`),
     ],
   }
 }
@@ -92,7 +99,7 @@ function scheduledHeadline(entry: Entry, { openDecisions, events }: StoryOutcome
   const status = plainReasons(stateText(entry, true))
   const own = events.filter(isOf('decided')).filter(({ about }) => about[0] === entry.object)
   const neverDue = own.findLast(({ act }) => act.decision.values?.type === 'never-due')
-  if (neverDue) return { title: `${name} will never run`, reasons: eventReasons(neverDue) }
+  if (neverDue) return { title: prose`${name} will never run`, reasons: eventReasons(neverDue) }
   const skips = own.flatMap((event) => {
     const { values } = event.act.decision
     return values?.type === 'runs-skipped' ? [{ event, ...values }] : []
@@ -100,10 +107,10 @@ function scheduledHeadline(entry: Entry, { openDecisions, events }: StoryOutcome
   const last = skips.at(-1)
   if (last) {
     const runs = skips.length > 1 || last.count > 1 ? 'several runs' : 'a run'
-    return { title: `${name} skipped ${runs}`, reasons: [...eventReasons(last.event), ...status] }
+    return { title: prose`${name} skipped ${runs}`, reasons: [...eventReasons(last.event), ...status] }
   }
   const decision = openDecisions.at(-1) ?? mostRelevant(events, relevance.rule)
-  return { title: `${name} is running on its schedule`, reasons: [...eventReasons(decision), ...status] }
+  return { title: prose`${name} is running on its schedule`, reasons: [...eventReasons(decision), ...status] }
 }
 
 export function headlineOf(outcome: StoryOutcome, { requests, isFailing, diagnoses }: HeadlineOptions): Headline {
@@ -125,7 +132,7 @@ export function headlineOf(outcome: StoryOutcome, { requests, isFailing, diagnos
     case 'scheduled':
       return scheduledHeadline(verdict.entry, outcome)
     case 'running':
-      return { ...settledHeadline(outcome, requests), title: prose`${commandName(command!)} is still running` }
+      return { ...settledHeadline(outcome, requests), ...aboutCommand(command!, 'is still running') }
     case 'broken':
     case 'done':
       return settledHeadline(outcome, requests)

@@ -28,7 +28,7 @@ function rolledBack({ object, pods, outcome }: Workload): Prose | undefined {
 function podsReplaced({ object, pods, outcome }: Workload): Prose | undefined {
   if (pods.started.size === 0 || pods.stopped.size === 0 || kindOfKey(object) === 'Pod') return undefined
   if (outcome.openDecisions.some(({ about }) => about[0] === object))
-    return `${nameOf(object)} has updated only some of its pods`
+    return prose`${nameOf(object)} has updated only some of its pods`
   const image = pods.started.size >= (pods.desired ?? 0) ? newImage(pods) : undefined
   if (image) return prose`${nameOf(object)} now runs ${code(image)}`
   const started = counted(pods.started.size, 'pod')
@@ -36,29 +36,29 @@ function podsReplaced({ object, pods, outcome }: Workload): Prose | undefined {
   return prose`${nameOf(object)} has started ${started} and stopped ${pods.stopped.size}`
 }
 
-function scaled({ object, outcome }: Workload): string | undefined {
+function scaled({ object, outcome }: Workload): Prose | undefined {
   const scale = outcome.events.filter(isOf('scaled')).findLast(({ write }) => write!.object === object)?.act
-  return scale && `${nameOf(object)} now has ${scale.to > 0 ? counted(scale.to, 'pod') : 'no pods'}`
+  return scale && prose`${nameOf(object)} now has ${scale.to > 0 ? counted(scale.to, 'pod') : 'no pods'}`
 }
 
-function podsStopped({ object, pods, outcome }: Workload): string | undefined {
+function podsStopped({ object, pods, outcome }: Workload): Prose | undefined {
   const count = pods.stopped.size - pods.created.size
   if (count <= 0 || outcome.events.some(isOf('resumed'))) return undefined
-  return `${nameOf(object)} has stopped ${counted(count, 'pod')}`
+  return prose`${nameOf(object)} has stopped ${counted(count, 'pod')}`
 }
 
-function runningAfterRestart({ object, pods, outcome }: Workload): string | undefined {
+function runningAfterRestart({ object, pods, outcome }: Workload): Prose | undefined {
   const hasRestarted = outcome.events
     .filter(isOf('called'))
     .some(({ act, about }) => act.isRestart && pods.created.has(about[0]!))
-  return hasRestarted ? `${nameOf(object)} is running after a container restarted` : undefined
+  return hasRestarted ? prose`${nameOf(object)} is running after a container restarted` : undefined
 }
 
-function createdWithoutPods({ object, pods }: Workload): string | undefined {
-  return pods.desired === 0 || kindOfKey(object) === 'CronJob' ? `${nameOf(object)} was created` : undefined
+function createdWithoutPods({ object, pods }: Workload): Prose | undefined {
+  return pods.desired === 0 || kindOfKey(object) === 'CronJob' ? prose`${nameOf(object)} was created` : undefined
 }
 
-export const workloadHeadingRules: readonly StoryRule<Workload, string>[] = [
+export const workloadHeadingRules: readonly StoryRule<Workload, Prose>[] = [
   rolledBack,
   podsReplaced,
   scaled,
@@ -67,11 +67,11 @@ export const workloadHeadingRules: readonly StoryRule<Workload, string>[] = [
   createdWithoutPods,
 ]
 
-export function objectHeading({ object, standing }: Entry, outcome: StoryOutcome): string {
+export function objectHeading({ object, standing }: Entry, outcome: StoryOutcome): Prose {
   const [name, kind] = [nameOf(object), kindOfKey(object)]
-  if (standing === gone) return `${name} is gone`
-  if (standing.mark === 'completed' && isOneOf(kind, 'Pod', 'Job')) return `${name} has completed`
+  if (standing === gone) return prose`${name} is gone`
+  if (standing.mark === 'completed' && isOneOf(kind, 'Pod', 'Job')) return prose`${name} has completed`
   const pods = outcome.podChanges.get(object)
-  if (pods) return firstResult(workloadHeadingRules, { object, pods, outcome }) ?? `${name} is running`
-  return isOneOf(kind, 'Pod', 'Deployment') ? `${name} is running` : `${name} is no longer waiting`
+  if (pods) return firstResult(workloadHeadingRules, { object, pods, outcome }) ?? prose`${name} is running`
+  return isOneOf(kind, 'Pod', 'Deployment') ? prose`${name} is running` : prose`${name} is no longer waiting`
 }

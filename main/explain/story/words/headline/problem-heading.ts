@@ -8,46 +8,48 @@ import { objectsText } from '../../acts/phrases.ts'
 import type { Finding } from '../../outcome/findings.ts'
 import { firstResult, isOneOf, type StoryRule } from '../../outcome/rule.ts'
 import type { StoryOutcome } from '../../outcome/story-outcome.ts'
-import { joined } from './heading.ts'
+import { joinedClauses } from './heading.ts'
 
 interface Problem {
   readonly kind: string
   /** The object with its kind. */
-  readonly name: string
+  readonly name: Prose
   readonly code: Finding['diagnosis']['code']
   readonly hasEnded: boolean
 }
 
 const cannot = (hasEnded: boolean): string => (hasEnded ? 'could not' : 'cannot')
 
-function unreachableService({ kind, name, code, hasEnded }: Problem): string | undefined {
+function unreachableService({ kind, name, code, hasEnded }: Problem): Prose | undefined {
   const failsRequests = isOneOf(code, 'no-endpoints', 'no-matching-pods', 'scaled-to-zero', 'wrong-port')
-  return kind === 'Service' && failsRequests ? `clients ${cannot(hasEnded)} reach ${name}` : undefined
+  return kind === 'Service' && failsRequests ? prose`clients ${cannot(hasEnded)} reach ${name}` : undefined
 }
 
-function brokenRoute({ kind, name, hasEnded }: Problem): string | undefined {
+function brokenRoute({ kind, name, hasEnded }: Problem): Prose | undefined {
   return isOneOf(kind, 'Ingress', 'HTTPRoute', 'GRPCRoute')
-    ? `${name} ${cannot(hasEnded)} route all of its requests`
+    ? prose`${name} ${cannot(hasEnded)} route all of its requests`
     : undefined
 }
 
-function blockingWebhook({ kind, name, hasEnded }: Problem): string | undefined {
-  return kind.endsWith('WebhookConfiguration') ? `${name} ${hasEnded ? 'rejected' : 'rejects'} API requests` : undefined
+function blockingWebhook({ kind, name, hasEnded }: Problem): Prose | undefined {
+  return kind.endsWith('WebhookConfiguration')
+    ? prose`${name} ${hasEnded ? 'rejected' : 'rejects'} API requests`
+    : undefined
 }
 
-function endedPod({ kind, name, code }: Problem): string | undefined {
-  return kind === 'Pod' && code === 'ended-by-kubelet' ? `${name} was stopped by the kubelet` : undefined
+function endedPod({ kind, name, code }: Problem): Prose | undefined {
+  return kind === 'Pod' && code === 'ended-by-kubelet' ? prose`${name} was stopped by the kubelet` : undefined
 }
 
-function failedLookup({ name, code, hasEnded }: Problem): string | undefined {
-  return code === 'unknown-host' ? `${name} ${cannot(hasEnded)} resolve a DNS name` : undefined
+function failedLookup({ name, code, hasEnded }: Problem): Prose | undefined {
+  return code === 'unknown-host' ? prose`${name} ${cannot(hasEnded)} resolve a DNS name` : undefined
 }
 
-function otherError({ name, hasEnded }: Problem): string {
-  return `${name} ${hasEnded ? 'was' : 'is'} not working correctly`
+function otherError({ name, hasEnded }: Problem): Prose {
+  return prose`${name} ${hasEnded ? 'was' : 'is'} not working correctly`
 }
 
-export const problemRules: readonly StoryRule<Problem, string>[] = [
+export const problemRules: readonly StoryRule<Problem, Prose>[] = [
   unreachableService,
   brokenRoute,
   blockingWebhook,
@@ -63,9 +65,9 @@ function componentHeading({ diagnosis, hasEnded }: Finding, { results }: StoryOu
   return `${name} ${hasEnded ? 'was' : 'is'} not working`
 }
 
-function warningHeading(name: string, achieved: Prose | undefined): Prose {
-  if (!achieved) return `There is a warning about ${name}`
-  return achieved.includes(', but ') ? prose`${achieved} (with a warning)` : prose`${achieved}, but there is a warning`
+function warningHeading(name: Prose, achieved: Prose | undefined): Prose {
+  if (!achieved) return prose`There is a warning about ${name}`
+  return prose`${achieved} (with a warning)`
 }
 
 /** `achieved` is the heading that the story would have without the finding. */
@@ -84,5 +86,5 @@ export function problemHeading(finding: Finding, achieved: Prose | undefined, ou
   // It is no surprise that something stops working after a deletion, or without replicas.
   const isExpected =
     diagnosis.code === 'scaled-to-zero' || outcome.edits.some(({ effect }) => effect.type === 'deleted')
-  return joined(achieved, isExpected ? 'and' : 'but', effect) ?? capitalized(effect)
+  return joinedClauses(achieved, isExpected ? 'and' : 'but', effect) ?? capitalized(effect)
 }

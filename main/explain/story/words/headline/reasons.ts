@@ -2,7 +2,7 @@
 import { capitalized } from '../../../../../preload/contract/letter-case.ts'
 import type { ObjectKey } from '../../../../../preload/contract/topics/records.ts'
 import { objectKeyOf } from '../../../../api/machinery/component-record.ts'
-import { code, joined, prose, type Prose } from '../../../../text/marked-text.ts'
+import { code, namesIn, prose, withFullStop, type Prose } from '../../../../text/marked-text.ts'
 import { sentencesOf } from '../../../../text/sentences.ts'
 import { isOf, objectOf, type ActOf, type StoryEvent } from '../../acts/event.ts'
 import { messageText } from '../../acts/phrases.ts'
@@ -13,7 +13,6 @@ import type { Entry } from '../../outcome/entries.ts'
 import { isPodDeletion, isReplacement } from '../../outcome/explanation.ts'
 import type { StoryOutcome } from '../../outcome/story-outcome.ts'
 import { nameOf } from './heading.ts'
-import { afterPhrase, inPastTense } from './past-tense.ts'
 
 export interface Reason {
   /** One sentence. */
@@ -26,13 +25,17 @@ export interface Reason {
   readonly isDiagnosis?: boolean
   /** It completes the explanation that the previous reason began. */
   readonly isContinuation?: boolean
-  /** The object that the text may call "the pod" or "the Job". By default, that is the event's object. */
+  /** Set if the text no longer holds. It says when it did: "Before this change". */
+  readonly label?: Prose | undefined
+  /** The object of a finding, whose text may call it "the pod" or "the Job". */
   readonly subject?: ObjectKey | undefined
 }
 
 /** A heading, and the reasons that explain it. The most informative reason comes first. */
 export interface Headline {
   readonly title: Prose
+  /** For a title that names the command. */
+  readonly titleBeside?: Prose | undefined
   readonly reasons: readonly Reason[]
 }
 
@@ -54,24 +57,15 @@ export const insertedAfterFirst = (reasons: readonly Reason[], inserted: readonl
 
 /** Makes a reason of each sentence of one explanation. */
 export const explanation = (text: Prose, source: Omit<Reason, 'text'>): Reason[] =>
-  sentencesOf(text).map((sentence, index) => ({ ...source, text: withFullStop(sentence), isContinuation: index > 0 }))
+  sentencesOf(withFullStop(text)).map((sentence, index) => ({ ...source, text: sentence, isContinuation: index > 0 }))
 
-const withFullStop = (sentence: string): string => (/[.?”]$/.test(sentence) ? sentence : `${sentence}.`)
+/** Gives an explanation that no longer holds. A later sentence that names nothing is a general rule, and is left out. */
+export const endedExplanation = (label: Prose, text: Prose, source: Omit<Reason, 'text'>): Reason[] =>
+  explanation(text, { ...source, label }).filter((each) => !each.isContinuation || namesIn(each.text).length > 0)
 
-/** Tests whether a sentence states a fact about something that it names, and is no general rule or suggestion. */
-const isFact = (sentence: string): boolean => sentence.includes('`') && !/ (until|unless) |\?$/.test(sentence)
-
-/** Restates the facts of an explanation that no longer holds. `phrase` says when it held: "Before that,". */
-export function endedExplanation(phrase: string, text: Prose, source: Omit<Reason, 'text'>): Reason[] {
-  const [first = '', ...rest] = sentencesOf(text)
-  const cause = joined([first, ...rest.filter(isFact)], ' ')
-  return explanation(afterPhrase(phrase, inPastTense(cause)), source)
-}
-
-function refusalSentences({ act }: StoryEvent<ActOf<'rejected'>>): Prose {
-  const text = refusalText(act.rejection)
-  const hasOwnSubject = /^(the|no|an?|[A-Z]\w+) /.test(text)
-  return hasOwnSubject ? capitalized(text) : prose`The API server refused the request, because ${text}`
+function refusalSentences({ act: { rejection } }: StoryEvent<ActOf<'rejected'>>): Prose {
+  const text = refusalText(rejection)
+  return rejection.standsAlone ? capitalized(text) : prose`The API server refused the request, because ${text}`
 }
 
 /** The events that one reason describes. */
@@ -132,7 +126,7 @@ export function findingReasons({ finding, events }: StoryOutcome): Reason[] {
     event: decision?.actor === 'scheduler' ? undefined : decision,
     subject: origin ? objectKeyOf(origin.kind, origin) : finding.object,
   }
-  if (finding.hasEnded && !warning) return endedExplanation('At that time,', symptom, source)
+  if (finding.hasEnded && !warning) return endedExplanation('At that time', symptom, source)
   return [...explanation(symptom, source), ...explanation(consequence, source)]
 }
 

@@ -74,6 +74,6 @@ export function refusedReasons(verdict: VerdictOf<'refused'>, outcome: StoryOutc
   const changed = changedObjects(outcome)
   return [
     ...(firstResult(refusalRules, { ...verdict, outcome }) ?? []),
-    ...plainReasons(changed.length > 0 && `Its changes to ${objectsText(changed)} were not undone.`),
+    ...plainReasons(changed.length > 0 && prose`Its changes to ${objectsText(changed)} were not undone.`),
   ]
 }

@@ -16,7 +16,6 @@ import type { Achievement } from './achievement.ts'
 import { downtimeText, minimumReadyText, movedText, serviceText } from './availability.ts'
 import { commandClause } from './command-clause.ts'
 import { nameOf } from './heading.ts'
-import { inPastTense } from './past-tense.ts'
 import { endedExplanation, eventReasons, faultReasons, plainReasons, stateText, type Reason } from './reasons.ts'
 import { budgetText, unchangedTexts } from './unchanged.ts'
 
@@ -115,21 +114,23 @@ function fixedProblem(settled: Settled): Reason[] {
   const [repair, resumption] = [notableRepair(outcome), resumptionOf(settled)]
   if (!achievement.isRecovery || !repair || (resumption && namesWhatItAwaited(resumption))) return []
   if (outcome.fault?.act.state === 'powered on' && isNode(repair.object))
-    return [{ text: `${nameOf(repair.object)} is powered on again.`, isDiagnosis: true }]
+    return [{ text: prose`${nameOf(repair.object)} is powered on again.`, isDiagnosis: true }]
   // A workload can recover while its node is still down, so the text must not say that the node's problem has ended.
   const isFromNode = isNode(repair.origin) && !isNode(repair.object)
-  const phrase = isFromNode
-    ? `${nameOf(outcome.familyOf(repair.object))} had been failing, because`
-    : 'Before this change,'
-  return endedExplanation(phrase, repair.cause, { isDiagnosis: true, subject: repair.origin })
+  const label = isFromNode
+    ? prose`Why ${objectsText([outcome.familyOf(repair.object)])} had been failing`
+    : 'Before this change'
+  return endedExplanation(label, repair.cause, { isDiagnosis: true, subject: repair.origin })
 }
 
 function longWait({ causes }: Settled): Reason[] {
   const wait = longestWait(causes)
   if (!wait) return []
   const { event, ms } = wait
-  const text = `One step had to wait for ${lengthText(ms)}, because ${inPastTense(event.saw ?? '')}.`
-  return [{ text, event, isDiagnosis: true }]
+  return endedExplanation(`During a wait of ${lengthText(ms)}`, capitalized(event.saw ?? ''), {
+    event,
+    isDiagnosis: true,
+  })
 }
 
 function downtime({ outcome: { services } }: Settled): Reason[] {

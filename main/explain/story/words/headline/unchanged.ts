@@ -36,12 +36,12 @@ export function budgetText({ events, edits }: StoryOutcome): Prose | undefined {
   return prose`PodDisruptionBudget ${code(budget.name)} did not prevent this, because a budget limits only evictions, not deletions.`
 }
 
-function unreplacedText({ edits, podChanges, familyOf }: StoryOutcome): string | undefined {
+function unreplacedText({ edits, podChanges, familyOf }: StoryOutcome): Prose | undefined {
   const barePods = [...podChanges]
     .filter(([pod, { stopped, created }]) => stopped.has(pod) && created.size === 0 && familyOf(pod) === pod)
     .map(([pod]) => pod)
   if (barePods.length === 0 || edits.some(({ kind }) => kind === 'Namespace')) return undefined
-  return `${objectsText(barePods)} had no controller, so nothing replaces ${barePods.length > 1 ? 'them' : 'it'}.`
+  return prose`${objectsText(barePods)} had no controller, so nothing replaces ${barePods.length > 1 ? 'them' : 'it'}.`
 }
 
 /** Tests whether a beginner might expect this write to restart pods. */
@@ -54,7 +54,7 @@ function noRestartText({ edits, events, results }: StoryOutcome): string | undef
   return 'This change does not restart or replace any pod.'
 }
 
-export function unchangedTexts(outcome: StoryOutcome): (string | undefined)[] {
+export function unchangedTexts(outcome: StoryOutcome): (Prose | undefined)[] {
   // An open decision already says why nothing more happens.
   if (outcome.openDecisions.length > 0) return [unreplacedText(outcome)]
   return [unreplacedText(outcome), scopeText(outcome) ?? noRestartText(outcome)]

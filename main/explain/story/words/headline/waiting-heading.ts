@@ -11,7 +11,7 @@ import { isRolledBack } from '../../outcome/recovery.ts'
 import { firstResult, type StoryRule } from '../../outcome/rule.ts'
 import type { StoryOutcome } from '../../outcome/story-outcome.ts'
 import { editHeading } from './edit-heading.ts'
-import { joined, nameOf, nodeHeading } from './heading.ts'
+import { joinedClauses, nameOf, nodeHeading } from './heading.ts'
 
 export interface Waiting {
   /** The object that has not settled. */
@@ -24,23 +24,23 @@ export interface Waiting {
 }
 
 /** Writes "Deployment `web` has 2 of 3 pods ready", unless all are ready. */
-function readinessText(workload: ObjectKey, { podChanges }: StoryOutcome): string | undefined {
+function readinessText(workload: ObjectKey, { podChanges }: StoryOutcome): Prose | undefined {
   const { ready = [], desired = 0 } = podChanges.get(workload) ?? {}
   const last = ready.at(-1) ?? desired
-  return last < desired ? `${nameOf(workload)} has ${last} of ${counted(desired, 'pod')} ready` : undefined
+  return last < desired ? prose`${nameOf(workload)} has ${last} of ${counted(desired, 'pod')} ready` : undefined
 }
 
 function etcdWithoutQuorum({ wait }: Waiting): string | undefined {
   return wait?.actor === 'etcd' ? 'etcd does not accept writes' : undefined
 }
 
-function nodeState({ object, standing }: Entry, outcome: StoryOutcome): string {
+function nodeState({ object, standing }: Entry, outcome: StoryOutcome): Prose {
   const reported = nodeHeading(object, outcome)
   if (reported) return reported
   // A fault's repair also waits for the control plane to notice.
   const isRepaired = outcome.fault?.failed === false
-  if (standing.mark === 'unknown' && !isRepaired) return `${nameOf(object)} is down, but is still shown as Ready`
-  return `Waiting for ${nameOf(object)} to become Ready`
+  if (standing.mark === 'unknown' && !isRepaired) return prose`${nameOf(object)} is down, but is still shown as Ready`
+  return prose`Waiting for ${nameOf(object)} to become Ready`
 }
 
 function node({ entry, outcome }: Waiting): Prose | undefined {
@@ -52,7 +52,7 @@ function node({ entry, outcome }: Waiting): Prose | undefined {
     .filter((result) => isWorkload(result) && result.object !== recovered)
     .flatMap(({ object }) => readinessText(object, outcome) ?? [])
   const effect = shortages.length > 1 ? `${shortages.length} workloads are missing pods` : shortages[0]
-  return joined(state, 'and', effect) ?? state
+  return joinedClauses(state, 'and', effect) ?? state
 }
 
 /** Finds the decision by which the controller of the unsettled pod's workload still waits for that pod. */
@@ -62,11 +62,11 @@ export function controllerWaitOf({ entry, outcome }: Waiting): StoryEvent | unde
   return outcome.openDecisions.findLast((event) => awaitedPodOf(event)?.pod === entry.object)
 }
 
-function terminating(waiting: Waiting): string | undefined {
+function terminating(waiting: Waiting): Prose | undefined {
   const { entry } = waiting
   if (entry.standing.mark !== 'terminating') return undefined
   // If the pod holds up the user's rollout, the rollout is the news.
-  return (controllerWaitOf(waiting) && rollout(waiting)) ?? `${nameOf(entry.object)} is still Terminating`
+  return (controllerWaitOf(waiting) && rollout(waiting)) ?? prose`${nameOf(entry.object)} is still Terminating`
 }
 
 function rollout({ entry, isFailing, outcome }: Waiting): Prose | undefined {
@@ -82,26 +82,26 @@ function rollout({ entry, isFailing, outcome }: Waiting): Prose | undefined {
   if (!isFailing) return workload === entry.object ? undefined : prose`${subject} is in progress`
   const stuck = prose`${subject} is stuck`
   const keepsOldPods = pods.stopped.size === 0 && Boolean(pods.ready.at(-1))
-  return keepsOldPods ? (joined(stuck, 'but', 'its old pods keep running') ?? stuck) : stuck
+  return keepsOldPods ? (joinedClauses(stuck, 'but', 'its old pods keep running') ?? stuck) : stuck
 }
 
-function stillRunning({ entry, isFailing }: Waiting): string | undefined {
-  return entry.standing.mark === 'running' && !isFailing ? `${nameOf(entry.object)} is running` : undefined
+function stillRunning({ entry, isFailing }: Waiting): Prose | undefined {
+  return entry.standing.mark === 'running' && !isFailing ? prose`${nameOf(entry.object)} is running` : undefined
 }
 
-function missingReplicas({ entry, outcome }: Waiting): string | undefined {
+function missingReplicas({ entry, outcome }: Waiting): Prose | undefined {
   return readinessText(outcome.familyOf(entry.object), outcome)
 }
 
-function failingPod({ entry: { object }, isFailing, outcome }: Waiting): string | undefined {
+function failingPod({ entry: { object }, isFailing, outcome }: Waiting): Prose | undefined {
   if (!isFailing || kindOfKey(object) !== 'Pod') return undefined
   const creation = outcome.podChanges.get(outcome.familyOf(object))?.created.get(object)
   const isBound = outcome.events.filter(isOf('bound')).some(({ write }) => write!.object === object)
   const isUnscheduled = creation && !creation.node && !isBound
-  return `${nameOf(object)} is ${isUnscheduled ? 'Pending' : 'not Ready'}`
+  return prose`${nameOf(object)} is ${isUnscheduled ? 'Pending' : 'not Ready'}`
 }
 
-export const waitingHeadingRules: readonly StoryRule<Waiting, string>[] = [
+export const waitingHeadingRules: readonly StoryRule<Waiting, Prose>[] = [
   etcdWithoutQuorum,
   node,
   terminating,
@@ -112,7 +112,7 @@ export const waitingHeadingRules: readonly StoryRule<Waiting, string>[] = [
 ]
 
 /** Describes what the user's edit achieved, if the story waits for a different workload. */
-function achievedText({ entry, outcome }: Waiting): string | undefined {
+function achievedText({ entry, outcome }: Waiting): Prose | undefined {
   const { command, edits, targets, familyOf } = outcome
   const workload = familyOf(entry.object)
   const edited = targets.filter((target) => edits.some((edit) => edit.object === target.object))
@@ -122,6 +122,6 @@ function achievedText({ entry, outcome }: Waiting): string | undefined {
 }
 
 export function waitingHeading(waiting: Waiting): Prose {
-  const state = firstResult(waitingHeadingRules, waiting) ?? `Waiting for ${objectsText([waiting.entry.object])}`
-  return joined(achievedText(waiting), 'but', state) ?? state
+  const state = firstResult(waitingHeadingRules, waiting) ?? prose`Waiting for ${objectsText([waiting.entry.object])}`
+  return joinedClauses(achievedText(waiting), 'but', state) ?? state
 }
