@@ -47,7 +47,7 @@ function compare(name: string, run: (random: Random) => AsyncIterable<number>): 
 
 test('metadata of the wrong type is refused', async () => {
   const codes: number[] = []
-  for (const wrong of [{ annotations: ['a'] }, { resourceVersion: 5 }, { namespace: false }]) {
+  for (const wrong of [{ annotations: ['a'] }, { resourceVersion: 5 }, { namespace: false }, { finalizers: 'a' }]) {
     const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'typed', ...wrong } }
     const collection = '/api/v1/namespaces/default/configmaps'
     codes.push(await pair.send('POST', collection + dryRun, body))

@@ -6,7 +6,7 @@ import { storySnapshots } from '../../cluster/lab-snapshot.ts'
 import { shownCommand, shownStory } from '../../explain/story/history-feed.ts'
 import { markdownOf } from '../../explain/story/share/markdown.ts'
 import { scrubber, scrubMarked } from '../../explain/story/share/scrub.ts'
-import { credit, sharedStory } from '../../explain/story/share/shared-story.ts'
+import { sharedStory } from '../../explain/story/share/shared-story.ts'
 import { withMarks } from '../../text/marked-text.ts'
 
 /** As `orrery story` writes it. `id` is a command's, or an object's key. */
@@ -24,9 +24,7 @@ export function storyText(cluster: Cluster, id: string, withSteps = false): stri
   const { problem, continuedBy, related = [] } = story.outcome
   const steps = withSteps ? allChapters(story).flatMap((chapter) => chapter.steps) : []
   return [
-    markdownOf(sharedStory(story, command?.argv ?? command?.title ?? id))
-      .replace(`${credit}.`, '')
-      .trimEnd(),
+    markdownOf(sharedStory(story, command?.argv ?? command?.title ?? id), '').trimEnd(),
     problem?.advice && `Advice: ${withMarks(scrubMarked(problem.advice, text))}`,
     continuedBy && `Continued by: ${text(continuedBy.title)} (story ${continuedBy.id})`,
     ...related.map((link) => `Related: ${text(link.title)} (story ${link.id})`),

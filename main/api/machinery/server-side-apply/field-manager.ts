@@ -214,7 +214,8 @@ function plainError(message: string): StatusError {
 
 function describe(object: KubeObject): string {
   const { group, version } = parseGroupVersion(object.apiVersion)
-  return `${object.metadata?.namespace ?? ''}/${object.metadata?.name ?? ''}; ${group}/${version}, Kind=${object.kind}`
+  const text = (value: unknown): string => (typeof value === 'string' ? value : '')
+  return `${text(object.metadata?.namespace)}/${text(object.metadata?.name)}; ${group}/${version}, Kind=${object.kind}`
 }
 
 type MergeResult = { readonly object: KubeObject; readonly managers: Managers } | { readonly conflicts: Conflict[] }

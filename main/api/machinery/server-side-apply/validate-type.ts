@@ -1,4 +1,5 @@
 /** Validates an apply configuration against its type, with upstream's messages. */
+import { goText } from '../codec/unstructured.ts'
 import { goJson, quote } from '../go-text.ts'
 import { isObject } from '../json-value.ts'
 import { pathText } from './field-set.ts'
@@ -42,12 +43,12 @@ function check(
       check(value, type.inner, path, errors, release)
       return
     case 'list':
-      if (!Array.isArray(value)) return fail(`expected list, got ${goJson(value)}`)
+      if (!Array.isArray(value)) return fail(`expected list, got &{${goText(value)}}`)
       value.forEach((item, index) => check(item, type.items, `${path}[${index}]`, errors, release))
       return
     case 'struct':
     case 'map':
-      if (!isObject(value)) return fail(`expected map, got ${goJson(value)}`)
+      if (!isObject(value)) return fail(`expected map, got &{${goText(value)}}`)
       for (const key of Object.keys(value)) {
         const inner = type.how === 'map' ? type.values : type.fieldType(key)
         const field = type.how === 'struct' ? type.definition?.fields.get(key) : undefined
@@ -61,7 +62,7 @@ function check(
       }
       return
     default: {
-      if (!Array.isArray(value)) return fail(`expected list, got ${goJson(value)}`)
+      if (!Array.isArray(value)) return fail(`expected list, got &{${goText(value)}}`)
       const seen = new Set<string>()
       for (const [index, item] of value.entries()) {
         let element: string

@@ -49,7 +49,10 @@ function callBlocks({ parties, rows, notes }: CallPicture): Prose[] {
 }
 
 /** The picture becomes a table of each row's states, or of a call's arrows. */
-export function markdownOf({ heading, subject, summary, captions, also, board, call }: SharedStory): string {
+export function markdownOf(
+  { heading, subject, summary, captions, also, board, call }: SharedStory,
+  ending = `${credit}.`,
+): string {
   const rows = (board ? withEnds(board) : [])
     .filter(({ key }) => key !== 'also')
     .map(
@@ -71,7 +74,7 @@ export function markdownOf({ heading, subject, summary, captions, also, board, c
     rows.length > 0 ? joined(['| What | Its states, in order |', '| --- | --- |', ...rows], '\n') : '',
     ...(call ? callBlocks(call) : []),
     marked(also),
-    `${credit}.`,
+    ending,
   ]
   return withMarks(prose`${joined(blocks.filter(Boolean), '\n\n')}\n`)
 }
