@@ -26,9 +26,15 @@ const happenings = {
 
 export type Happening = keyof typeof happenings
 
-/** Finds the chapter's pods to which it happened during the chapter, and when it first did. */
-export function podsThat(verb: Happening, { steps }: Chapter, api: ApiHistory): { pod: string; time: number }[] {
+/** Finds the chapter's pods to which it happened during the chapter's steps or after `since`, and when it first did. */
+export function podsThat(
+  verb: Happening,
+  { steps }: Chapter,
+  api: ApiHistory,
+  since = Infinity,
+): { pod: string; time: number }[] {
   const from = Math.min(
+    since,
     ...steps.map(({ time, until }) => Math.min(time, until)),
     ...steps.map(({ focus }) => focus.time),
   )

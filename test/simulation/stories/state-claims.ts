@@ -165,7 +165,8 @@ const judgeRelease: RowJudge = (text, { from }, _row, { api }) => {
 }
 
 const judgeRequests: RowJudge = (text, { from, until }, { key, states }, { requests }) => {
-  const sent = requests.sentIn(Number(key.split(' ')[1]), from, until)
+  // A picture may end with the request that begins its last state.
+  const sent = requests.sentIn(Number(key.split(' ')[1]), from, Math.max(until, from + 1))
   return faultOfRequests(
     text,
     sent,

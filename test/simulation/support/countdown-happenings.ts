@@ -1,3 +1,4 @@
+import { unmarked } from '../../../main/text/marked-text.ts'
 import type { Countdown } from '../../../preload/contract/topics/countdown.ts'
 import type * as Api from '../../../main/api/generated/types.ts'
 import { objectKey } from '../../../main/api/machinery/component-record.ts'
@@ -90,7 +91,7 @@ export class Happenings {
   of({ object, label, sentence }: Countdown): readonly Happening[] {
     if (!labels.has(label)) throw new Error(`No event is known for the countdown “${label}”.`)
     const all = this.#byKey.get(`${label === 'available' ? this.#owners.get(object) : object} ${label}`) ?? []
-    return all.filter(({ container }) => !container || sentence.includes(`container ${container} `))
+    return all.filter(({ container }) => !container || unmarked(sentence).includes(`container ${container} `))
   }
 
   addChange({ kind: { kind }, event }: CacheChange): void {
@@ -125,7 +126,7 @@ export class Happenings {
       const unit = this.#cluster.nodes
         .get(host)
         ?.systemd.services()
-        .find((each) => sentence.includes(` ${each.name}.service`))
+        .find((each) => unmarked(sentence).includes(` ${each.name}.service`))
       const line = unit?.journal
         .lines()
         .find(({ time, text }) => time >= at - 1 && text.includes('Scheduled restart job'))

@@ -32,6 +32,11 @@ const recovery = '.'.repeat(15)
 
 test.each([
   ['failures close together are one loss', `......x..x${recovery}`, ['good 0', 'failed 6', 'good 10']],
+  [
+    'the closest of many losses are joined',
+    `......x${recovery}x${recovery.repeat(3)}x${recovery}x${recovery}`,
+    ['good 0', 'failed 6', 'good 23', 'failed 68', 'good 85'],
+  ],
   ['a few successes do not end a loss', '......x...', ['good 0', 'failed 6']],
   ['a loss may be older than the story', `...x..x${recovery}`, ['failed 0', 'good 7']],
   ['no success is claimed while an answer is overdue', '......?..', ['good 0', 'pending 6']],

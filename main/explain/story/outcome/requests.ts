@@ -15,6 +15,8 @@ const recoveryMs = (recoveredCount / trafficLimits.rateMin) * 1_000
 /** A request that has been open for this long is not claimed to succeed. */
 const overdueMs = 500
 const runsMax = 2
+/** A row has no room for the counts of more losses. */
+const lossesMax = 3
 
 /** A time in which requests failed, from the first that did to the request after the last. */
 export interface Loss {
@@ -43,14 +45,16 @@ function cleanCount(sent: readonly SentStretch[]): number {
   return end < 0 ? Infinity : sent.slice(0, end).reduce((sum, { count }) => sum + count, 0)
 }
 
-function lossesOf({ sentIn }: SentTraffic, { from, until }: Period, now: number): Loss[] {
+/** Failures with fewer than `gap` successes between them are one loss. */
+function lossesOf(traffic: SentTraffic, { from, until }: Period, now: number, gap = recoveredCount): Loss[] {
+  const { sentIn } = traffic
   const losses: Loss[] = []
   let cleanBefore = cleanCount(sentIn(from - trafficLimits.timeoutMs, from).toReversed())
   let clean = 0
   for (const { from: sentAt, stepMs, count, result } of sentIn(from, until)) {
     if (result === 'ok') clean += count
     if (result !== 'failed') continue
-    const goesOn = cleanBefore + clean < recoveredCount
+    const goesOn = cleanBefore + clean < gap
     const earlier = goesOn
       ? (losses.pop() ?? { from: undefined, failed: 0, ok: 0 })
       : { from: sentAt, failed: 0, ok: 0 }
@@ -59,6 +63,7 @@ function lossesOf({ sentIn }: SentTraffic, { from, until }: Period, now: number)
     losses.push({ from: earlier.from, until: end, failed: earlier.failed + count, ok })
     cleanBefore = clean = 0
   }
+  if (losses.length > lossesMax) return lossesOf(traffic, { from, until }, now, 2 * gap)
   const cleanAfter = until < now ? cleanCount(sentIn(until, Math.min(now, until + recoveryMs))) : 0
   const last = losses.at(-1)
   const isOpen = last && clean + cleanAfter < recoveredCount
