@@ -220,6 +220,8 @@ export interface TrafficRunState {
   readonly recent: TrafficSummary
   /** The last 120 whole seconds, or the last 120 before the run stopped. */
   readonly seconds: readonly TrafficSecond[]
+  /** At a past instant: a request that was sent within a second of it has failed, however much later. */
+  readonly wasFailing?: boolean
 }
 
 /** Commands and faults to mark beside the results are in `time.timeline`. */

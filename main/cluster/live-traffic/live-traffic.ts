@@ -146,6 +146,9 @@ export class LiveTraffic {
           total: results.summary(0, end),
           recent: results.summary(second - recentMs, second),
           seconds: results.seconds(end - shownMs, end),
+          ...(at !== undefined && {
+            wasFailing: run.sent.between(now - 1000, now + 1000).some(({ result }) => result === 'failed'),
+          }),
         }
       }),
     }

@@ -6,28 +6,25 @@ import type { TrafficCounts } from '../../../preload/contract/traffic.ts'
 import { defaultRate, referenceOf, sendTraffic } from '../../experiments/traffic/actions.ts'
 import ShortName from '../../dashboards/picture/ShortName.vue'
 import { perSecondText } from '../../experiments/traffic/format.ts'
+import { useTraffic } from '../../experiments/traffic/store.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
+import { chapterAt } from '../../shared/bridge/past.ts'
 import StateMark from '../../shared/design/StateMark.vue'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useImages } from '../../shared/stores/images.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
-import { loadText } from './load.ts'
+import { loadText, targetKey } from './load.ts'
 import { behindText } from './past-counts.ts'
 import type { MapService } from './use-map-services.ts'
 import { vDraws } from '../../shared/design/v-draws.ts'
 
 /** A Service under the nodes, with the state of its endpoints and of its traffic. */
-const props = defineProps<{
-  service: MapService
-  load: TrafficCounts | undefined
-  /** At a story's chapter, which has no `load`. */
-  losesRequests?: boolean
-  width: number
-}>()
+const props = defineProps<{ service: MapService; load: TrafficCounts | undefined; width: number }>()
 const emit = defineEmits<{ point: [isPointed: boolean] }>()
 const cluster = useCluster()
 const images = useImages()
 const navigation = useNavigation()
+const traffic = useTraffic()
 
 const reference = computed(() => referenceOf(props.service.target))
 const spec = computed(() => props.service.object?.spec as ServiceSpec | undefined)
@@ -63,7 +60,14 @@ const endpointsText = computed(() => {
 const health = computed(() => props.service.object && cluster.health(props.service.object))
 /** Without a ready endpoint, a Service refuses every connection. */
 const refuses = computed(() => endpointsText.value !== '' && !props.service.endpoints!.some(({ ready }) => ready))
-const isFailing = computed(() => Boolean(props.load?.failed) || props.losesRequests || health.value?.mark === 'failed')
+/** A chapter has no `load`, whose last seconds would span several chapters. */
+const losesRequests = computed(
+  () =>
+    chapterAt.value !== undefined &&
+    refuses.value &&
+    traffic.runs.some(({ run, wasFailing }) => wasFailing && targetKey(run.target) === props.service.key),
+)
+const isFailing = computed(() => Boolean(props.load?.failed) || losesRequests.value || health.value?.mark === 'failed')
 const canSend = computed(
   () =>
     isAvailable('traffic.start') &&
@@ -75,7 +79,7 @@ const facts = computed(() =>
   [
     endpointsText.value,
     props.service.isBehind && behindText,
-    props.losesRequests && 'requests fail',
+    losesRequests.value && 'requests fail',
     props.load && loadText(props.load),
   ]
     .filter(Boolean)

@@ -6,7 +6,6 @@ import type { Load } from './load.ts'
 import MapService from './MapService.vue'
 import { pathText } from './route.ts'
 import type { ServiceLine } from './service-lines.ts'
-import { useLostRequests } from './use-lost-requests.ts'
 import type { MapService as Service } from './use-map-services.ts'
 
 /** The Services, each in the colour of its pods and with a line to every one. */
@@ -17,7 +16,6 @@ const props = defineProps<{
   load: Load | undefined
 }>()
 const emit = defineEmits<{ point: [key: string | undefined] }>()
-const losesRequests = useLostRequests()
 
 function colourOf({ endpoints }: Service): string {
   const [namespace, name] = endpoints?.find(({ pod }) => pod)?.pod?.split('/') ?? []
@@ -41,7 +39,6 @@ const colours = computed(() => new Map(props.services.map((service) => [service.
     :key="service.key"
     :service="service"
     :load="load?.targets.get(service.key)"
-    :loses-requests="losesRequests(service)"
     :width="places[index]!.width"
     :style="{ ...place(places[index]!), '--workload': colours.get(service.key) }"
     @point="emit('point', $event ? service.key : undefined)"

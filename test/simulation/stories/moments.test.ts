@@ -24,6 +24,8 @@ beforeAll(async () => {
   lab = await bootedLab({ workers: 1 })
   await chaptersOf('kubectl create deployment web --image=nginx --replicas=4')
   exposure = await chaptersOf('kubectl expose deployment web --port=80')
+  await lab.settle(lab.cluster.load.start({ target: { kind: 'Service', namespace: 'default', name: 'web' }, rate: 10 }))
+  await lab.cluster.kernel.runFor(3_000)
   deletion = await chaptersOf('kubectl delete pods -l app=web')
 }, 120_000)
 
@@ -93,4 +95,10 @@ test('the next chapter sends only the objects that it changes', () => {
   const items = list<Pod | string>(afterChapterWith('created'), '/api/v1/pods', held)
   expect(items.filter((item) => typeof item === 'string')).toEqual(held)
   expect(items).toHaveLength(held.length + 4)
+})
+
+test('requests fail at the chapter that removes the endpoints, and not before the command', () => {
+  const wasFailing = (at: number) => lab.cluster.load.state(at).runs[0]!.wasFailing
+  expect(wasFailing(afterChapterWith('endpoints', 'removed').at)).toBe(true)
+  expect(wasFailing(deletion[0]!.time - 1_500)).toBe(false)
 })
