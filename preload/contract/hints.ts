@@ -27,8 +27,18 @@ export interface Hint {
   readonly hasSecrets?: boolean | undefined
   /** The text of a kind configuration, from which the window offers to create a lab. */
   readonly kindConfig?: string | undefined
-  /** The line of a manifest that the text is about, counted from 1. `path` is `-` for standard input, which has no `file`. */
-  readonly place?: { readonly path: string; readonly line: number; readonly file?: EditedFile | undefined } | undefined
+  readonly place?: HintPlace | undefined
+}
+
+/** The line of a manifest that a hint is about. The hint's text is `name`, a colon, and `mistake`. */
+export interface HintPlace {
+  /** `-` for standard input, which has no `file`. */
+  readonly path: string
+  /** Counted from 1. */
+  readonly line: number
+  readonly file?: EditedFile | undefined
+  readonly name: Prose
+  readonly mistake: Prose
 }
 
 /** Lessons and cards ask for such commands on purpose, and explain their effects themselves. */

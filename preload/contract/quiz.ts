@@ -120,7 +120,7 @@ export interface QuizCalls {
   /** Starts a round: due questions, then new ones, then the rest. It needs no cluster. */
   'quiz.start': Change<QuizOptions>
   /** Only the first choice counts. */
-  'quiz.answer': Change<{ readonly choice: string }>
+  'quiz.answer': Change<{ readonly choice: Prose }>
   /** Goes on from an answered question to the next, or to the summary. */
   'quiz.next': Change
   /** An unanswered question is not counted. */

@@ -2,12 +2,13 @@ import type { CloudAction } from '../../../preload/contract/topics/cloud.ts'
 import { emitRecord, objectKey } from '../../api/machinery/component-record.ts'
 import type { Process } from '../../kernel/machine.ts'
 import { shortText } from '../../kernel/short-text.ts'
+import { literal } from '../../text/marked-text.ts'
 
 type Answer = Pick<CloudAction, 'result' | 'resource'>
 
 /** Records a call in the history, and returns the same promise. A route's call names its `node`. */
 export type TrackAction = <T>(
-  action: Pick<CloudAction, 'kind' | 'key' | 'operation' | 'reason'> & { readonly node?: string },
+  action: Pick<CloudAction, 'kind' | 'key' | 'operation' | 'reason' | 'isUpdate'> & { readonly node?: string },
   call: Promise<T>,
   describe: (value: T) => Answer,
 ) => Promise<T>
@@ -44,7 +45,7 @@ export function actionLog(process: Process): TrackAction {
       },
       ({ message }: Error) => {
         const error = shortText(message, 300)
-        if (error !== failure?.error) record('failed', { result: error })
+        if (error !== failure?.error) record('failed', { result: literal(error) })
         if (failures.size >= failuresMax) failures.clear()
         failures.set(name, { key, error })
       },

@@ -76,6 +76,7 @@ export async function findHint(
   return {
     ...hint,
     text: masked(hint.text),
+    place: hint.place && { ...hint.place, name: masked(hint.place.name), mistake: masked(hint.place.mistake) },
     rule: hint.rule && masked(hint.rule),
     finding,
     ...(hasSecrets && { hasSecrets }),

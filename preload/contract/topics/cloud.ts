@@ -1,3 +1,5 @@
+import type { Prose } from '../../../main/text/marked-text.ts'
+
 export interface CloudView {
   readonly region: string
   readonly zones: readonly string[]
@@ -51,10 +53,12 @@ export interface CloudAction {
   readonly key: string
   readonly operation: string
   /** Why the call was made, as a clause in the past tense. */
-  readonly reason: string
+  readonly reason: Prose
+  /** The load balancer existed, and the call changed it. */
+  readonly isUpdate?: boolean
   readonly state: 'pending' | 'done' | 'failed'
-  /** What came of it, or the error. */
-  readonly result: string
+  /** What came of it, as a clause, or the error. */
+  readonly result: Prose
   /** The cloud resource as the answer described it. */
   readonly resource?: { readonly name: string; readonly detail: string }
   /** An earlier attempt failed. */

@@ -9,6 +9,7 @@ import type { ComponentInstance } from '../../shared/stores/components.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { machineOf } from '../../../preload/contract/process-id.ts'
+import { code, prose } from '../../../main/text/marked-text.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 import { useTopic } from '../../shared/stores/topic.ts'
 import MarkedText from '../picture/MarkedText.vue'
@@ -71,11 +72,11 @@ const ending = computed(() =>
 )
 const sentence = computed(() => {
   const { isLoading, shown } = props.requests
-  if (detail.value) return `${requestSentence(detail.value, sender.value)}${ending.value}`
+  if (detail.value) return prose`${requestSentence(detail.value, sender.value)}${ending.value}`
   if (isLoading) return 'Loading…'
   if (subject.awaitsCommand) return 'The gates wait for a request. Run a `kubectl` command to send one.'
   if (props.instance.state === 'down') return `This API server ${tense('is', 'was')} not running.`
-  if (shown) return `The request went to the API server on \`${machineOf(shown.process)}\`, and not to this one.`
+  if (shown) return prose`The request went to the API server on ${code(machineOf(shown.process))}, and not to this one.`
   if (etcdFault.value) return `The API server ${tense('cannot', 'could not')} use etcd to store changes.`
   if (!isAvailable('observe.topic')) return 'The history does not record which clients were connected.'
   if (connected.value.length > 0) return 'These clients are connected, and watch for changes.'

@@ -1,6 +1,7 @@
 import type { RequestDetail, RequestStage, RequestSummary, StageName } from '../../../preload/contract/dashboards.ts'
 import type { CommandSummary } from '../../../preload/contract/history.ts'
 import { counted } from '../../../main/text/number.ts'
+import { code, prose, type Prose } from '../../../main/text/marked-text.ts'
 import { declaredKinds } from '../../shared/api/kinds.ts'
 import { markedName } from '../picture/marked-name.ts'
 import { hasFailed } from './shown-requests.ts'
@@ -23,17 +24,17 @@ const subresourceAims: Readonly<Record<string, string>> = {
 }
 
 /** Says what a request asked for, in words that follow "asked to". */
-function aimOf({ verb, resource, name }: RequestSummary): string {
+function aimOf({ verb, resource, name }: RequestSummary): Prose {
   const action = verbs[verb] ?? verb
-  if (resource.startsWith('/')) return `${action} \`${resource}\``
+  if (resource.startsWith('/')) return prose`${action} ${code(resource)}`
   if (resource === 'events' && /^(create|update|patch)$/.test(verb)) return 'record an Event'
   const [plural, subresource] = resource.split('/')
-  if (verb === 'deletecollection') return `delete \`${plural}\``
+  if (verb === 'deletecollection') return prose`delete ${code(plural)}`
   const kind = declaredKinds().find((each) => each.plural === plural)?.kind
-  if (!name) return `${action} ${kind && verb === 'create' ? `one ${kind}` : `\`${resource}\``}`
-  const object = kind ? `${kind} ${markedName(name)}` : `\`${plural}/${name}\``
-  if (!subresource) return `${action} ${object}`
-  return `${subresourceAims[subresource] ?? `${action} the ${subresource} of`} ${object}`
+  if (!name) return prose`${action} ${kind && verb === 'create' ? `one ${kind}` : code(resource)}`
+  const object = kind ? prose`${kind} ${markedName(name)}` : code(`${plural}/${name}`)
+  if (!subresource) return prose`${action} ${object}`
+  return prose`${subresourceAims[subresource] ?? `${action} the ${subresource} of`} ${object}`
 }
 
 export const failedStage = ({ stages: all }: RequestDetail): RequestStage | undefined =>
@@ -106,11 +107,11 @@ export function requestOutcome(detail: RequestDetail, sender: CommandSummary | u
   return sender?.exitCode === 0 && hasFailed(detail) ? `${outcome} The command still succeeded.` : outcome
 }
 
-const subjectOf = ({ isUsers, client }: RequestSummary): string => (isUsers ? 'You' : `\`${client}\``)
+const subjectOf = ({ isUsers, client }: RequestSummary): Prose => (isUsers ? 'You' : code(client))
 
 /** Tells a request in one sentence, with names between backticks. */
-export const requestSentence = (detail: RequestDetail, sender: CommandSummary | undefined): string =>
-  `${subjectOf(detail.summary)} asked to ${aimOf(detail.summary)}, ${requestOutcome(detail, sender)}`
+export const requestSentence = (detail: RequestDetail, sender: CommandSummary | undefined): Prose =>
+  prose`${subjectOf(detail.summary)} asked to ${aimOf(detail.summary)}, ${requestOutcome(detail, sender)}`
 
 export function requestSteps(detail: RequestDetail): string[] {
   const { summary, title, relay, code } = detail

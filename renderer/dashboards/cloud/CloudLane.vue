@@ -4,6 +4,7 @@ import type { CloudAction } from '../../../preload/contract/topics/cloud.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
 import { countText } from '../../../main/text/number.ts'
+import { unmarked } from '../../../main/text/marked-text.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import ShortName from '../picture/ShortName.vue'
 import type { Lane } from './lanes.ts'
@@ -30,7 +31,7 @@ const call = computed(() => (props.focus?.kind === props.lane.kind && props.step
 /** The error of the call that is drawn, or in the present, of one that is still being retried. */
 const error = computed(() => {
   const action = props.focus ? call.value : props.pairs.find((pair) => pair.action?.state === 'failed')?.action
-  return action?.state === 'failed' && props.step > 1 ? action.result : undefined
+  return action?.state === 'failed' && props.step > 1 ? unmarked(action.result) : undefined
 })
 const unpaired = computed(() => (props.hasCloud ? props.pairs.filter(isUnpaired).length : 0))
 const isFocus = (pair: Pair): boolean => props.focus !== undefined && pair.action === props.focus

@@ -6,6 +6,7 @@ import type { DataColumn } from '../../shared/design/data-table.ts'
 import DataTable from '../../shared/design/DataTable.vue'
 import Panel from '../../shared/design/Panel.vue'
 import { counted } from '../../../main/text/number.ts'
+import { code, prose } from '../../../main/text/marked-text.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
 import { wayBackInCluster } from '../../shared/stores/branches.ts'
@@ -33,7 +34,7 @@ async function terminate(instance: string): Promise<void> {
   const confirmed = await askFirst({
     title: 'Terminate the instance?',
     action: 'Terminate',
-    text: `The cloud deletes instance \`${instance}\` with its disk. Its pods stop without a drain.`,
+    text: prose`The cloud deletes instance ${code(instance)} with its disk. Its pods stop without a drain.`,
     wayBack: wayBackInCluster(),
   })
   await confirmed

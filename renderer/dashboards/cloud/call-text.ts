@@ -1,7 +1,6 @@
-import { splitKey } from '../../../main/api/machinery/object.ts'
-import { code } from '../../../main/text/marked-text.ts'
+import { code, prose, type Prose } from '../../../main/text/marked-text.ts'
 import type { HistoryRecord } from '../../../preload/contract/history.ts'
-import { lowerFirst } from '../../../preload/contract/letter-case.ts'
+import { asSentence } from '../../../preload/contract/letter-case.ts'
 import type { CloudAction } from '../../../preload/contract/topics/cloud.ts'
 import { cloudWords } from '../../../preload/contract/work-wording.ts'
 import { markedName } from '../picture/marked-name.ts'
@@ -22,41 +21,32 @@ export function mainCall(records: readonly CallRecord[]): CallRecord | undefined
 
 const owners = { service: 'Service', node: 'Node', route: 'pod range' } as const
 
-/** Marks the words with a digit, such as addresses, and the first that is `name`. */
-function withNames(text: string, name: string): string {
-  const words = text.split(' ')
-  const at = words.indexOf(name)
-  return words.map((word, index) => (index === at || /\d/.test(word) ? code(word) : word)).join(' ')
-}
-
 /** Words a call as the dashboard's sentence. The picture has the operation's name, and the error. */
-export function callCaption({ kind, key, operation, state, reason, result, resource }: CloudAction): string {
+export function callCaption({ kind, key, operation, state, reason, isUpdate, result, resource }: CloudAction): Prose {
   const [, todo, object] = cloudWords(operation)
-  const owner = `${owners[kind]} ${markedName(key)}`
-  const task = object === 'Node' ? `${todo} ${owner}` : `${todo} a ${object} for ${owner}`
-  if (state === 'pending') return `It asked to ${task}, and had no answer yet.`
-  if (state === 'failed') return `It failed to ${task}, and queued a retry.`
-  const name = kind === 'service' ? splitKey(key).name : key
-  const cause = withNames(reason, name)
+  const owner = prose`${owners[kind]} ${markedName(key)}`
+  const task = object === 'Node' ? prose`${todo} ${owner}` : prose`${todo} a ${object} for ${owner}`
+  if (state === 'pending') return prose`It asked to ${task}, and had no answer yet.`
+  if (state === 'failed') return prose`It failed to ${task}, and queued a retry.`
   if (operation === 'PutLoadBalancer' && resource) {
     const address = code(resource.name)
-    return reason.endsWith('changed')
-      ? `${cause}, so it updated the load balancer ${address}.`
-      : `It set up a load balancer for ${owner}, with the external IP ${address}.`
+    return isUpdate
+      ? prose`${reason}, so it updated the load balancer ${address}.`
+      : prose`It set up a load balancer for ${owner}, with the external IP ${address}.`
   }
-  if (operation === 'DeleteLoadBalancer') return `${cause}, so it removed the load balancer.`
-  if (operation === 'DescribeInstances') return `It looked up the machine of ${owner}. ${withNames(result, name)}.`
-  return `${cause}, so ${withNames(lowerFirst(result), name)}.`
+  if (operation === 'DeleteLoadBalancer') return prose`${reason}, so it removed the load balancer.`
+  if (operation === 'DescribeInstances') return prose`It looked up the machine of ${owner}. ${asSentence(result)}`
+  return prose`${reason}, so ${result}.`
 }
 
-export function callOutcome({ state, result, isRetry }: CloudAction): string {
+export function callOutcome({ state, result, isRetry }: CloudAction): Prose {
   if (state === 'pending') return 'It had no answer yet.'
-  if (state === 'failed') return `The call failed, and was queued for a retry: ${result}.`
-  return `${isRetry ? 'A retry succeeded. ' : ''}${result}.`
+  if (state === 'failed') return prose`The call failed, and was queued for a retry: ${result}.`
+  return prose`${isRetry ? 'A retry succeeded. ' : ''}${asSentence(result)}`
 }
 
-export const callSteps = (call: CloudAction): string[] => [
-  `${call.reason}.`,
+export const callSteps = (call: CloudAction): Prose[] => [
+  prose`${call.reason}.`,
   `The ${call.kind} controller called ${call.operation}.`,
   callOutcome(call),
 ]

@@ -2,7 +2,7 @@
 import { RefreshCw } from '@lucide/vue'
 import { computed } from 'vue'
 import { keyOf } from '../../../main/api/machinery/object.ts'
-import { code } from '../../../main/text/marked-text.ts'
+import { code, prose } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
@@ -123,7 +123,7 @@ const hasSlots = computed(() => {
 })
 const isLoading = computed(() => !reconcile.value && !hold.value && (props.part.isLoading || workloads.isLoading))
 const sentence = computed(() => {
-  const actor = `The ${code(name.value)}`
+  const actor = prose`The ${code(name.value)}`
   if (reconcile.value)
     return reconcileCaption(reconcile.value, {
       series: shown.series,
@@ -131,11 +131,11 @@ const sentence = computed(() => {
       isPicked: work.picked !== undefined,
     })
   if (isOverview.value) return standingSentence(standing.value)
-  if (isDisabled.value) return `${actor} does not run in this controller manager.`
-  if (hold.value) return `${actor} is held. It queues changes, and reconciles one each time you press Step.`
+  if (isDisabled.value) return prose`${actor} does not run in this controller manager.`
+  if (hold.value) return prose`${actor} is held. It queues changes, and reconciles one each time you press Step.`
   if (ownKind.value) return standingSentence(standing.value, ownKind.value)
-  if (!view.value) return `${actor} has no queue on record.`
-  return `${actor} has ${view.value.queue.depth > 0 ? counted(view.value.queue.depth, 'key') : 'nothing'} in its queue.`
+  if (!view.value) return prose`${actor} has no queue on record.`
+  return prose`${actor} has ${view.value.queue.depth > 0 ? counted(view.value.queue.depth, 'key') : 'nothing'} in its queue.`
 })
 
 function choose(event: Event): void {

@@ -1,6 +1,6 @@
 import type { ObservedReconcile, ObservedWrite, WokenLoop, WriteGroup } from '../../../preload/contract/dashboards.ts'
 import type { Comparison } from '../../../preload/contract/topics/controllers.ts'
-import { code, unmarked } from '../../../main/text/marked-text.ts'
+import { code, prose, unmarked, type Prose } from '../../../main/text/marked-text.ts'
 import { counted, countText, kindCount } from '../../../main/text/number.ts'
 import { markedName } from '../picture/marked-name.ts'
 import { listText } from '../picture/words.ts'
@@ -49,13 +49,13 @@ export function actionText({ action, kind, count, replicas }: WriteGroup): strin
 }
 
 /** Says what a group of writes did. It names an only object, or the one that the user chose. */
-function namedActionText(group: WriteGroup, chosen?: string): string {
+function namedActionText(group: WriteGroup, chosen?: string): Prose {
   const { action, kind, count, replicas, objects } = group
   const object = count === 1 ? objects[0] : objects.find((each) => each === chosen)
   if (!object) return actionText(group)
-  const named = `${pastTense[action]} ${kind === 'Pod' ? 'pod' : kind} ${markedName(nameIn(object))}`
-  if (count > 1) return `${named} and ${countText(count - 1)} more`
-  return replicas ? `${named} from ${replicas[0]} to ${replicas[1]}` : named
+  const named = prose`${pastTense[action]} ${kind === 'Pod' ? 'pod' : kind} ${markedName(nameIn(object))}`
+  if (count > 1) return prose`${named} and ${countText(count - 1)} more`
+  return replicas ? prose`${named} from ${replicas[0]} to ${replicas[1]}` : named
 }
 
 /** A command stands in the sentence's lead already. */
@@ -86,12 +86,12 @@ export function decisiveCounts(
   return group.kind === 'Pod' && closesGap ? comparison : undefined
 }
 
-function findingText(reconcile: ObservedReconcile, group: WriteGroup | undefined): string {
+function findingText(reconcile: ObservedReconcile, group: WriteGroup | undefined): Prose {
   const key = markedName(reconcile.key)
   const comparison = decisiveCounts(reconcile, group)
-  if (!comparison) return group?.reason ? `found that ${group.reason}` : `checked ${key}`
+  if (!comparison) return group?.reason ? prose`found that ${group.reason}` : prose`checked ${key}`
   const joint = comparison.replicaSets?.hasCurrent ? ', and' : ' and'
-  return `wanted ${counted(comparison.desired, comparison.unit)} for ${key}${joint} ${actualText(comparison)}`
+  return prose`wanted ${counted(comparison.desired, comparison.unit)} for ${key}${joint} ${actualText(comparison)}`
 }
 
 /** What the sentence is about, besides the reconcile. */
@@ -104,33 +104,30 @@ export interface CaptionScope {
 }
 
 /** Words a reconcile as the dashboard's sentence. The picture has its reason, its error and the loops that it woke. */
-export function reconcileCaption(
-  reconcile: ObservedReconcile,
-  { series, object, isPicked }: CaptionScope = {},
-): string {
-  const [actor, key] = [`The ${code(reconcile.controller)}`, markedName(reconcile.key)]
+export function reconcileCaption(reconcile: ObservedReconcile, { series, object, isPicked }: CaptionScope = {}): Prose {
+  const [actor, key] = [prose`The ${code(reconcile.controller)}`, markedName(reconcile.key)]
   const group = mainWrites(reconcile, object)
   const counts = decisiveCounts(reconcile, group)
   const isCorrection = group !== undefined && group.action !== 'status'
   const wanted = counts && `wanted ${counted(counts.desired, counts.unit)}`
   if (reconcile.error) {
-    if (isCorrection) return `${actor} ${namedActionText(group)}, and then failed.`
+    if (isCorrection) return prose`${actor} ${namedActionText(group)}, and then failed.`
     const hasGap = counts && !counts.replicaSets && counts.desired !== counts.actual
-    if (!hasGap) return `${actor} failed to reconcile ${key}.`
-    return `${actor} ${wanted} for ${key} and found ${countText(counts.actual)}, but failed to correct that.`
+    if (!hasGap) return prose`${actor} failed to reconcile ${key}.`
+    return prose`${actor} ${wanted} for ${key} and found ${countText(counts.actual)}, but failed to correct that.`
   }
-  if (!group) return `${actor} ${findingText(reconcile, group)}. It changed nothing.`
+  if (!group) return prose`${actor} ${findingText(reconcile, group)}. It changed nothing.`
   if (series && series.reconciles > 1) {
     const total = `${series.isPartial ? 'at least ' : ''}${objectsText(series.writes.count, group.kind)}`
-    return `${actor} ${pastTense[group.action]} ${total}${reconcile.comparison ? ` for ${key}` : ''}.`
+    return prose`${actor} ${pastTense[group.action]} ${total}${reconcile.comparison ? prose` for ${key}` : ''}.`
   }
   const action = namedActionText(group, isPicked ? object : undefined)
   const end = reconcile.isRunning ? ', and had more to do.' : '.'
   // A written object's name begins with its owner's.
-  const owner = action === actionText(group) ? ` for ${key}` : ''
+  const owner = action === actionText(group) ? prose` for ${key}` : ''
   if (!isCorrection || !counts || counts.replicaSets)
-    return `${actor} ${action}${reconcile.comparison ? owner : ''}${end}`
-  return `${actor} ${wanted}${owner} and found ${countText(counts.actual)}, so it ${action}${end}`
+    return prose`${actor} ${action}${reconcile.comparison ? owner : ''}${end}`
+  return prose`${actor} ${wanted}${owner} and found ${countText(counts.actual)}, so it ${action}${end}`
 }
 
 /** Why the key was queued, where no write is on record. */
@@ -138,7 +135,7 @@ export const otherCauseText = ({ stepped }: ObservedReconcile): string =>
   stepped ? 'Step, in the debugger' : 'No write on record: a start, a timer or a retry'
 
 /** `wokenBy` replaces the trigger, for a held loop's step. */
-export function reconcileSteps(reconcile: ObservedReconcile, pod?: string, wokenBy?: string): string[] {
+export function reconcileSteps(reconcile: ObservedReconcile, pod?: string, wokenBy?: string): Prose[] {
   const { trigger, key, error } = reconcile
   const group = mainWrites(reconcile, pod)
   const woken = wokenLoops(reconcile, pod).map(({ name }) => name)
@@ -146,14 +143,14 @@ export function reconcileSteps(reconcile: ObservedReconcile, pod?: string, woken
     trigger && !wokenBy
       ? `${clientText(trigger)} ${writeText(trigger)}, and the API server sent a watch event.`
       : `${wokenBy ?? otherCauseText(reconcile)}.`
-  const wrote = group ? `Through the API server, it ${namedActionText(group)}.` : 'It had nothing to write.'
+  const wrote = group ? prose`Through the API server, it ${namedActionText(group)}.` : 'It had nothing to write.'
   return [
     start,
     `Only the key ${key} was queued, not what changed.`,
-    `A worker took the key. It ${findingText(reconcile, group)}.`,
+    prose`A worker took the key. It ${findingText(reconcile, group)}.`,
     error ? `It failed: ${error}` : wrote,
     woken.length > 0
-      ? `That woke ${listText(woken)}, again by a watch event and not by a call.`
+      ? prose`That woke ${listText(woken)}, again by a watch event and not by a call.`
       : 'No other loop acted on that at once.',
   ].map(unmarked)
 }

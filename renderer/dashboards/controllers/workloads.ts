@@ -7,6 +7,7 @@ import { groupBy } from '../../../main/explain/objects/group-by.ts'
 import { conditionsOf } from '../../../main/explain/objects/health.ts'
 import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { counted, countText } from '../../../main/text/number.ts'
+import { prose, type Prose } from '../../../main/text/marked-text.ts'
 import { markedName } from '../picture/marked-name.ts'
 import { tense } from '../picture/tense.ts'
 import { comparisonOf, countAt } from './desired-state.ts'
@@ -101,7 +102,7 @@ export const doneText = ({ done, desired, doneWord }: Workload): string =>
   `${countText(done)} of ${countText(desired)} ${doneWord}`
 
 /** Says how the user's workloads stand. They are sorted by urgency, and `noun` names their kind. */
-export function standingSentence(workloads: readonly Workload[], noun = 'workload'): string {
+export function standingSentence(workloads: readonly Workload[], noun = 'workload'): Prose {
   const own = workloads.filter(({ isSystem }) => !isSystem)
   const [first] = own
   const [has, have] = [tense('has', 'had'), tense('have', 'had')]
@@ -109,11 +110,11 @@ export function standingSentence(workloads: readonly Workload[], noun = 'workloa
   if (own.length > 1 && !first.gap)
     return `Your ${counted(own.length, noun)} ${have} all the pods that they ${tense('want', 'wanted')}.`
   const { object, done, desired, doneWord } = first
-  const subject = `${object.kind} ${markedName(keyOf(object))} ${has}`
-  if (first.gap === rollingOut) return `${subject} not finished its rollout.`
+  const subject = prose`${object.kind} ${markedName(keyOf(object))} ${has}`
+  if (first.gap === rollingOut) return prose`${subject} not finished its rollout.`
   if (doneWord === 'ready' && first.pods.length > desired)
-    return `${subject} ${counted(first.pods.length, 'pod')}, and ${tense('wants', 'wanted')} ${countText(desired)}.`
+    return prose`${subject} ${counted(first.pods.length, 'pod')}, and ${tense('wants', 'wanted')} ${countText(desired)}.`
   const pods = counted(desired, doneWord === 'ready' ? 'pod' : 'successful pod')
   const state = `${countText(done)} of ${pods}${doneWord === 'ready' ? ' ready' : ''}`
-  return `${subject} ${state}.`
+  return prose`${subject} ${state}.`
 }

@@ -4,7 +4,7 @@ import { useComponents } from '../../shared/stores/components.ts'
 import type { HistoryRecord } from '../../../preload/contract/history.ts'
 import { attemptText, decisiveAttempt, namesake } from '../../../preload/contract/network-wording.ts'
 import type { DnsAttempt, DnsServer } from '../../../preload/contract/topics/node-network.ts'
-import { code } from '../../../main/text/marked-text.ts'
+import { code, prose } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
 import { useWork } from '../../shared/stores/work.ts'
@@ -53,7 +53,7 @@ const story = computed<Story>(() => {
   if (change.value) return nameChangeStory(change.value)
   if (!lookup.value) return standingStory(props.server)
   const whole = lookupStory(lookup.value)
-  return chosen.value ? { ...whole, text: `${code(chosen.value.name)}: ${attemptText(chosen.value)}` } : whole
+  return chosen.value ? { ...whole, text: prose`${code(chosen.value.name)}: ${attemptText(chosen.value)}` } : whole
 })
 const playback = usePlayback(subject, () => story.value.steps)
 const current = computed(() => (playback.step === undefined ? chosen.value : attempts.value[playback.step - 1]))

@@ -13,7 +13,7 @@ import type {
   DnsServer,
   DnsServiceRecord,
 } from '../../../preload/contract/topics/node-network.ts'
-import { code, prose, unmarked } from '../../../main/text/marked-text.ts'
+import { code, prose, unmarked, type Prose } from '../../../main/text/marked-text.ts'
 import { isSystemService, type Story } from '../node/story.ts'
 import { tense } from '../picture/tense.ts'
 
@@ -61,14 +61,14 @@ export function standingRecords(server: DnsServer | undefined, change?: NameChan
 }
 
 export function nameChangeStory({ namespace, name, isLearned }: NameChange): Story {
-  const service = `Service ${code(shownName(`${namespace}/${name}`))}`
+  const service = prose`Service ${code(shownName(`${namespace}/${name}`))}`
   const text = isLearned
-    ? `CoreDNS learned the name of the new ${service} from the API server.`
-    : `CoreDNS forgot the name of ${service}, because the Service was deleted.`
+    ? prose`CoreDNS learned the name of the new ${service} from the API server.`
+    : prose`CoreDNS forgot the name of ${service}, because the Service was deleted.`
   return { mark: 'completed', text, steps: [] }
 }
 
-function namesText({ services, serviceCount }: DnsServer): string {
+function namesText({ services, serviceCount }: DnsServer): Prose {
   const own = services.filter((each) => !isSystemRecord(each))
   const [knows, answers] = tense(['knows', 'answers'], ['knew', 'answered'])
   if (serviceCount > services.length) return `CoreDNS ${knows} the names of ${serviceCount} Services.`
@@ -76,7 +76,7 @@ function namesText({ services, serviceCount }: DnsServer): string {
   const [only] = own
   if (!only) return `CoreDNS ${knows} only the names of the system’s Services.`
   const name = code(only.namespace === 'default' ? only.name : `${only.name}.${only.namespace}`)
-  return `CoreDNS ${answers} the name ${name} with ${only.data === 'None' ? 'the IPs of its pods' : code(only.data)}.`
+  return prose`CoreDNS ${answers} the name ${name} with ${only.data === 'None' ? 'the IPs of its pods' : code(only.data)}.`
 }
 
 export function standingStory(server: DnsServer | undefined): Story {

@@ -4,6 +4,7 @@ import { computed, ref, watch } from 'vue'
 import { counted } from '../../../main/text/number.ts'
 import type { ChangedKey, KeyVersion } from '../../../preload/contract/history.ts'
 import type { EtcdView } from '../../../preload/contract/topics/etcd.ts'
+import type { Prose } from '../../../main/text/marked-text.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import { viewedAt } from '../../shared/bridge/past.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
@@ -81,7 +82,7 @@ const showsMembers = computed(() => {
   return chosen.value?.key === '' || hasMembersNews.value
 })
 
-function workSentence({ facts }: WriteRecord): string {
+function workSentence({ facts }: WriteRecord): Prose {
   const { changed, list, isAsked } = keys
   if (!changed || showsMembers.value) return writeSentence(facts)
   if (isAsked) return keySentence(changed)

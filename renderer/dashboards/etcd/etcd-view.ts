@@ -1,4 +1,5 @@
 import { maskCredentials } from '../../../main/api/machinery/masking/credentials.ts'
+import { asTextMask } from '../../../main/api/machinery/masking/text-mask.ts'
 import { maskedData } from '../../../main/explain/objects/secret-mask.ts'
 
 /** Breadcrumbs for a key prefix: each path segment, with the prefix that lists it. */
@@ -32,7 +33,7 @@ export function foldersOf<K extends { readonly key: string }>(
 /** Pretty-prints JSON with a Secret's values masked, and returns any other value unchanged. */
 export function formatValue(value: string): string {
   try {
-    return maskCredentials(JSON.stringify(maskedData(JSON.parse(value), maskCredentials), undefined, 2))
+    return maskCredentials(JSON.stringify(maskedData(JSON.parse(value), asTextMask(maskCredentials)), undefined, 2))
   } catch {
     return value
   }

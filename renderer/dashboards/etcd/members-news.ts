@@ -1,6 +1,7 @@
 import type { HistoryRecord } from '../../../preload/contract/history.ts'
 import { machineOf } from '../../../preload/contract/process-id.ts'
 import type { EtcdWrite } from '../../../preload/contract/topics/etcd.ts'
+import { code, prose, type Prose } from '../../../main/text/marked-text.ts'
 import { listText } from '../picture/words.ts'
 import { leaderOf, type MemberColumn } from './members.ts'
 
@@ -17,31 +18,32 @@ export function areMembersNews(members: readonly MemberColumn[], write: EtcdWrit
 }
 
 /** Who has a write on disk, and what that means. */
-export function storedText({ members }: EtcdWrite, at = Infinity): string {
+export function storedText({ members }: EtcdWrite, at = Infinity): Prose {
   const [only] = members
   if (only && members.length === 1)
-    return `One member, on \`${only.name}\`, wrote it to disk. With three, two must agree, and one may fail.`
+    return prose`One member, on ${code(only.name)}, wrote it to disk. With three, two must agree, and one may fail.`
   const having = members.filter(({ appliedAt }) => appliedAt !== undefined && appliedAt <= at).length
   const majority = Math.floor(members.length / 2) + 1
   return `${Math.max(majority, having)} of ${members.length} members wrote it to disk. A write counts once ${majority} have it.`
 }
 
 /** Says how the members stand now, with names between backticks. */
-export function membersSentence(members: readonly MemberColumn[]): string {
+export function membersSentence(members: readonly MemberColumn[]): Prose {
   const leader = leaderOf(members.flatMap(({ view }) => view ?? []))
   if (members.every(({ view }) => !view)) return 'No member of etcd is running, so nothing can be stored.'
   if (!leader) return 'etcd has no leader, so it cannot store changes.'
-  if (leader.alarms.length > 0) return `etcd refuses writes, because of the alarm \`${leader.alarms.join(', ')}\`.`
-  if (members.length === 1) return `etcd has one member, on \`${leader.name}\`, and this is its log.`
-  const lost = members.filter(({ view }) => !view?.leader).map(({ name }) => `\`${name}\``)
-  if (lost.length > 0) return `The member on \`${leader.name}\` leads etcd without ${listText(lost, 1)}.`
-  return `The member on \`${leader.name}\` leads all ${members.length} members.`
+  if (leader.alarms.length > 0)
+    return prose`etcd refuses writes, because of the alarm ${code(leader.alarms.join(', '))}.`
+  if (members.length === 1) return prose`etcd has one member, on ${code(leader.name)}, and this is its log.`
+  const lost = members.filter(({ view }) => !view?.leader).map(({ name }) => code(name))
+  if (lost.length > 0) return prose`The member on ${code(leader.name)} leads etcd without ${listText(lost, 1)}.`
+  return prose`The member on ${code(leader.name)} leads all ${members.length} members.`
 }
 
 /** Tells an election, or what the members did when one of them stopped answering. */
-export function decisionSentence({ facts: { type }, process }: HistoryRecord<'component-decision'>): string {
-  const member = `\`${machineOf(process)}\``
-  if (type === 'elected') return `The members elected ${member} as their leader.`
+export function decisionSentence({ facts: { type }, process }: HistoryRecord<'component-decision'>): Prose {
+  const member = code(machineOf(process))
+  if (type === 'elected') return prose`The members elected ${member} as their leader.`
   if (type === 'keeps') return 'A member stopped answering, but a majority was left, so writes went on.'
-  return `The member on ${member} reached no majority, so it accepted no writes.`
+  return prose`The member on ${member} reached no majority, so it accepted no writes.`
 }

@@ -14,7 +14,7 @@ import { useLatest } from '../../shared/bridge/stream.ts'
 import CommandHint from '../../shared/components/CommandHint.vue'
 import DashboardLink from '../../shared/components/DashboardLink.vue'
 import StateMark from '../../shared/design/StateMark.vue'
-import { code } from '../../../main/text/marked-text.ts'
+import { code, unmarked } from '../../../main/text/marked-text.ts'
 import { ageText, clockText } from '../../../main/text/time.ts'
 import { useComponents, type ComponentInstance } from '../../shared/stores/components.ts'
 import { useLab } from '../../shared/stores/lab.ts'
@@ -116,7 +116,7 @@ function powerOn(): void {
           :command="fault.next.command"
           wrap
           role="group"
-          :aria-label="fault.next.purpose"
+          :aria-label="unmarked(fault.next.purpose)"
           class="command"
         />
       </template>

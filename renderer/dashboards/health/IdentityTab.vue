@@ -9,6 +9,7 @@ import CommandHint from '../../shared/components/CommandHint.vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import Panel from '../../shared/design/Panel.vue'
 import { ageText } from '../../../main/text/time.ts'
+import { code, joined, prose } from '../../../main/text/marked-text.ts'
 import type { ComponentInstance } from '../../shared/stores/components.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
 import { useTime } from '../../shared/stores/time.ts'
@@ -40,15 +41,18 @@ const sentence = computed(() => {
   if (!setup.value?.identity)
     return withoutUser[props.component] ?? 'No credentials can be read from its configuration.'
   const { user, groups, credential, server, token } = setup.value.identity
-  return [
-    `It calls ${server ? `\`${server}\`` : 'the API server'} as \`${user}\``,
-    groups.length > 0 ? `, a member of \`${groups.join('` and `')}\`` : '',
-    credential === 'token' ? ', with a service account token.' : ', with a client certificate.',
-    token
-      ? ` The token is issued by \`${token.issuer}\` and expires on ${day(token.expiresAt)}; the kubelet renews it.`
-      : '',
-    isOn('--use-service-account-credentials') ? ' Each controller then uses a service account of its own.' : '',
-  ].join('')
+  return joined(
+    [
+      prose`It calls ${server ? code(server) : 'the API server'} as ${code(user)}`,
+      groups.length > 0 ? prose`, a member of ${joined(groups.map(code), ' and ')}` : '',
+      credential === 'token' ? ', with a service account token.' : ', with a client certificate.',
+      token
+        ? prose` The token is issued by ${code(token.issuer)} and expires on ${day(token.expiresAt)}; the kubelet renews it.`
+        : '',
+      isOn('--use-service-account-credentials') ? ' Each controller then uses a service account of its own.' : '',
+    ],
+    '',
+  )
 })
 const permissions = computed(() => {
   const identity = setup.value?.identity

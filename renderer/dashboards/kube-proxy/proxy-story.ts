@@ -15,7 +15,7 @@ import type {
   ServiceConnection,
   ServiceRule,
 } from '../../../preload/contract/topics/node-network.ts'
-import { code, joined, prose, unmarked } from '../../../main/text/marked-text.ts'
+import { code, joined, prose, unmarked, type Prose } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
 import { type Story } from '../node/story.ts'
 import { tense } from '../picture/tense.ts'
@@ -90,7 +90,7 @@ function ruleSteps(rule: ServiceRule, mode: string): string[] {
   ]
 }
 
-const serviceText = (key: string): string => `Service ${code(shownName(key))}`
+const serviceText = (key: string): Prose => prose`Service ${code(shownName(key))}`
 const markOf = (rule: ServiceRule): Story['mark'] => (rule.endpointCount > 0 ? 'running' : 'pending')
 
 /** Counts a rule's endpoints as pods, unless one of them is no pod's address. */
@@ -101,32 +101,33 @@ const targetsText = ({ endpoints }: ServiceRule, count: number): string =>
 export function changeStory(change: RuleChange, rule: ServiceRule | undefined, pod?: string): Story {
   const { type, endpointsBefore, endpoints, mode } = change
   const service = serviceText(change.service)
-  if (!rule) return { mark: 'completed', text: `kube-proxy removed the rules of ${service}.`, steps: [] }
-  const story = (deed: string): Story => ({
+  if (!rule) return { mark: 'completed', text: prose`kube-proxy removed the rules of ${service}.`, steps: [] }
+  const story = (deed: Prose): Story => ({
     mark: markOf(rule),
-    text: `kube-proxy ${deed}.`,
+    text: prose`kube-proxy ${deed}.`,
     steps: ruleSteps(rule, mode),
   })
-  if (pod && endpointOf(change.added, pod)) return story(`added pod ${code(shownName(pod))} to the rules of ${service}`)
+  if (pod && endpointOf(change.added, pod))
+    return story(prose`added pod ${code(shownName(pod))} to the rules of ${service}`)
   if (pod && endpointOf(change.removed, pod))
-    return story(`removed pod ${code(shownName(pod))} from the rules of ${service}`)
+    return story(prose`removed pod ${code(shownName(pod))} from the rules of ${service}`)
   if (rule.endpointCount === 0) {
     const [fate, lack] = rule.localOnly ? ['drop', 'pod on this node'] : ['refuse', 'ready pod']
-    return story(`wrote a rule to ${fate} connections to ${service}, which had no ${lack}`)
+    return story(prose`wrote a rule to ${fate} connections to ${service}, which had no ${lack}`)
   }
   const isFirst = type === 'added' || endpointsBefore === 0
   if (isFirst || endpointsBefore === endpoints) {
     const verb = isFirst ? 'wrote' : 'rewrote the'
-    return story(`${verb} rules to send connections for ${service} to ${targetsText(rule, rule.endpointCount)}`)
+    return story(prose`${verb} rules to send connections for ${service} to ${targetsText(rule, rule.endpointCount)}`)
   }
-  return story(`changed the rules of ${service} from ${targetsText(rule, endpointsBefore)} to ${endpoints}`)
+  return story(prose`changed the rules of ${service} from ${targetsText(rule, endpointsBefore)} to ${endpoints}`)
 }
 
 /** Tells a change whose rule has changed again since. `rule` is the one in force. */
 export function overtakenStory({ type, service, mode }: RuleChange, rule: ServiceRule): Story {
-  const deed = `kube-proxy ${type === 'added' ? 'wrote' : 'changed'} the rules of ${serviceText(service)}`
+  const deed = prose`kube-proxy ${type === 'added' ? 'wrote' : 'changed'} the rules of ${serviceText(service)}`
   const targets = rule.endpointCount > 0 ? targetsText(rule, rule.endpointCount) : 'no pod'
-  return { mark: markOf(rule), text: `${deed}, which now leads to ${targets}.`, steps: ruleSteps(rule, mode) }
+  return { mark: markOf(rule), text: prose`${deed}, which now leads to ${targets}.`, steps: ruleSteps(rule, mode) }
 }
 
 export interface Standing {
@@ -154,13 +155,13 @@ export function standingStory(rule: ServiceRule | undefined, mode: string, stand
   if (upkeep === 'stale')
     return {
       mark: 'failed',
-      text: `The rules ${tense('get', 'got')} no updates, so ${service} still ${leads} to ${targets}.`,
+      text: prose`The rules ${tense('get', 'got')} no updates, so ${service} still ${leads} to ${targets}.`,
       steps,
     }
   if (rule.endpointCount > 0) {
     const lead = areSystems ? `Only the system ${has} Services. ` : ''
-    return { mark: 'running', text: `${lead}${service} ${leads} to ${targets}.`, steps }
+    return { mark: 'running', text: prose`${lead}${service} ${leads} to ${targets}.`, steps }
   }
   const [fate, lack] = rule.localOnly ? ['dropped', 'pod on this node'] : ['refused', 'ready pod']
-  return { mark: 'pending', text: `${service} ${has} no ${lack}, so a connection to it ${is} ${fate}.`, steps }
+  return { mark: 'pending', text: prose`${service} ${has} no ${lack}, so a connection to it ${is} ${fate}.`, steps }
 }

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { keyOf } from '../../../main/api/machinery/object.ts'
 import { isSystemNamespace } from '../../../main/api/machinery/system-namespace.ts'
-import { code } from '../../../main/text/marked-text.ts'
+import { code, prose } from '../../../main/text/marked-text.ts'
 import { targetId } from '../../../preload/contract/debugger.ts'
 import type { PodLane, PodStageName } from '../../../preload/contract/topics/pod-lanes.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
@@ -109,7 +109,7 @@ const story = computed((): Story => {
   const { shown: lane, record, relay } = lanes
   if (lanes.isLoading) return plainStory('Loading…')
   if (lane && pressed.value) {
-    const text = `${stageTitles[pressed.value.name][1]}, for ${code(lane.name)}: ${stageText(pressed.value)}`
+    const text = prose`${stageTitles[pressed.value.name][1]}, for ${code(lane.name)}: ${stageText(pressed.value)}`
     return { ...laneStory(lane, props.machine), text, cause: undefined }
   }
   // The lanes do not tell a step that is about the node itself.

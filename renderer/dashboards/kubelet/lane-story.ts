@@ -3,7 +3,7 @@ import type { HistoryRecord } from '../../../preload/contract/history.ts'
 import { capitalized } from '../../../preload/contract/letter-case.ts'
 import type { PodLane, PodStage, PodStageName } from '../../../preload/contract/topics/pod-lanes.ts'
 import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
-import { code } from '../../../main/text/marked-text.ts'
+import { code, prose, type Prose } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
 import { durationText } from '../../../main/text/time.ts'
 import { briefError, podText, sentence, type Story } from '../node/story.ts'
@@ -66,32 +66,32 @@ const placeOf = (lane: PodLane): string => {
   return stop ? ` at “${stageTitles[stop.name][1]}”` : ''
 }
 
-function workText(lane: PodLane, since: number): string {
+function workText(lane: PodLane, since: number): Prose {
   const { action, outcome, readyAfterMs, lastExit, restarts } = lane
   const at = placeOf(lane)
   const pod = podText(lane.namespace, lane.name)
   if (outcome === 'held') return stateText(lane, 'was')
-  if (outcome === 'completed') return `The kubelet ran ${pod} until its containers exited with code 0.`
-  if (outcome === 'failed') return `${capitalized(pod)} failed${at}, and the kubelet did not retry it.`
-  if (outcome === 'terminating' || outcome === 'removed') return `${capitalized(pod)} had ended.`
+  if (outcome === 'completed') return prose`The kubelet ran ${pod} until its containers exited with code 0.`
+  if (outcome === 'failed') return prose`${capitalized(pod)} failed${at}, and the kubelet did not retry it.`
+  if (outcome === 'terminating' || outcome === 'removed') return prose`${capitalized(pod)} had ended.`
   if (lane.actedAt < since)
     return outcome === 'ready'
-      ? `The kubelet found that ${pod} was Ready.`
-      : `The kubelet found that ${pod} was not Ready${at}.`
+      ? prose`The kubelet found that ${pod} was Ready.`
+      : prose`The kubelet found that ${pod} was not Ready${at}.`
   if (outcome === 'stuck' && restarts > 0)
-    return `The kubelet restarted ${pod} ${counted(restarts, 'time')}, but it was still stuck${at}.`
+    return prose`The kubelet restarted ${pod} ${counted(restarts, 'time')}, but it was still stuck${at}.`
   if (outcome === 'stuck' && action === 'start' && readyAfterMs === undefined)
-    return `The kubelet tried to start ${pod}, but it got stuck${at}.`
+    return prose`The kubelet tried to start ${pod}, but it got stuck${at}.`
   if (outcome === 'stuck') return stateText(lane, 'was')
-  if (at && outcome === 'ready') return `${capitalized(pod)} was Ready, but had a problem${at}.`
-  if (action === 'adopt') return `The kubelet took over ${pod}, which was already running.`
-  if (action === 'update') return `The kubelet updated ${pod}, because its spec changed.`
+  if (at && outcome === 'ready') return prose`${capitalized(pod)} was Ready, but had a problem${at}.`
+  if (action === 'adopt') return prose`The kubelet took over ${pod}, which was already running.`
+  if (action === 'update') return prose`The kubelet updated ${pod}, because its spec changed.`
   if (action === 'restart' && lastExit) {
     const exit = lastExit.code === undefined ? '' : ` with code ${lastExit.code}`
-    return `The kubelet restarted container ${code(lastExit.container)} of ${pod}, which had exited${exit}.`
+    return prose`The kubelet restarted container ${code(lastExit.container)} of ${pod}, which had exited${exit}.`
   }
-  if (outcome === 'starting') return `The kubelet began to start ${pod}, which was${at || ' not yet Ready'}.`
-  return `The kubelet started ${pod}, which was Ready after ${durationText(readyAfterMs ?? 0)}.`
+  if (outcome === 'starting') return prose`The kubelet began to start ${pod}, which was${at || ' not yet Ready'}.`
+  return prose`The kubelet started ${pod}, which was Ready after ${durationText(readyAfterMs ?? 0)}.`
 }
 
 const stateWords: Readonly<Record<PodLane['outcome'], string>> = {
@@ -106,17 +106,17 @@ const stateWords: Readonly<Record<PodLane['outcome'], string>> = {
 }
 
 /** Says how one pod stands. */
-export function stateText(lane: PodLane, is: string): string {
+export function stateText(lane: PodLane, is: string): Prose {
   const pod = capitalized(podText(lane.namespace, lane.name))
-  if (lane.outcome === 'held') return `${pod} ${is} waiting for the kubelet, which ${is} held.`
-  if (lane.outcome === 'stuck') return `${pod} ${is} stuck${placeOf(lane)}.`
+  if (lane.outcome === 'held') return prose`${pod} ${is} waiting for the kubelet, which ${is} held.`
+  if (lane.outcome === 'stuck') return prose`${pod} ${is} stuck${placeOf(lane)}.`
   if (lane.outcome === 'completed' || lane.outcome === 'failed')
-    return `${pod} on this node ${is === 'is' ? 'has' : 'had'} ${lane.outcome}.`
-  return `${pod} on this node ${is} ${stateWords[lane.outcome]}.`
+    return prose`${pod} on this node ${is === 'is' ? 'has' : 'had'} ${lane.outcome}.`
+  return prose`${pod} on this node ${is} ${stateWords[lane.outcome]}.`
 }
 
 /** Says how the pods of a node stand. */
-export function nodeText(lanes: readonly PodLane[], is: string): string {
+export function nodeText(lanes: readonly PodLane[], is: string): Prose {
   const has = is === 'is' ? 'has' : 'had'
   const own = lanes.filter(({ namespace }) => !isSystemNamespace(namespace))
   if (lanes.length === 0) return `This kubelet ${has} no pods to run.`
@@ -128,7 +128,7 @@ export function nodeText(lanes: readonly PodLane[], is: string): string {
     const { length } = own.filter((lane) => lane.outcome === outcome)
     return length > 0 ? `${length} ${word}` : []
   })
-  return `This node ${has} ${own.length} of your pods: ${listText(counts)}.`
+  return prose`This node ${has} ${own.length} of your pods: ${listText(counts)}.`
 }
 
 /** Step 0 is the pod's arrival, and step n its nth stage. What the kubelet began before `since` is not the news. */
@@ -165,11 +165,11 @@ export function relayOf({ facts }: HistoryRecord<'request'>): Relay | undefined 
 export function relayStory({ pod: key, subresource }: Relay): Story {
   const [namespace = '', name = ''] = key.split('/')
   const pod = podText(namespace, name)
-  const deeds: Readonly<Record<string, string>> = {
-    log: `read the log of ${pod} on its node, and sent it to you`,
-    exec: `passed your command into ${pod}`,
-    attach: `connected your terminal to ${pod}`,
-    portforward: `forwarded your connection to a port of ${pod}`,
+  const deeds: Readonly<Record<string, Prose>> = {
+    log: prose`read the log of ${pod} on its node, and sent it to you`,
+    exec: prose`passed your command into ${pod}`,
+    attach: prose`connected your terminal to ${pod}`,
+    portforward: prose`forwarded your connection to a port of ${pod}`,
   }
-  return { mark: 'completed', text: `The kubelet ${deeds[subresource]}.`, steps: [] }
+  return { mark: 'completed', text: prose`The kubelet ${deeds[subresource]}.`, steps: [] }
 }

@@ -8,7 +8,7 @@ import {
   type PodLane,
   type PodShutdown,
 } from '../../../preload/contract/topics/pod-lanes.ts'
-import { code } from '../../../main/text/marked-text.ts'
+import { code, prose } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
 import { briefError, podText, sentence, type Story } from '../node/story.ts'
 import { listText } from '../picture/words.ts'
@@ -171,7 +171,7 @@ export function shutdownStory(lane: PodLane, shutdown: PodShutdown, endpoints: E
   const isWhole = lane.action === 'stop'
   const isOver = isWhole ? cleanedAt !== undefined : containers.every(({ exit }) => exit)
   const names = listText(containers.map(({ name }) => code(name)))
-  const what = isWhole ? pod : `${containers.length > 1 ? 'containers' : 'container'} ${names} of ${pod}`
+  const what = isWhole ? pod : prose`${containers.length > 1 ? 'containers' : 'container'} ${names} of ${pod}`
   let verb = isOver ? 'stopped' : 'began to stop'
   if (!grace) verb = isOver ? 'removed' : 'had yet to stop'
   const cause = causeText(lane, shutdown)
@@ -185,7 +185,7 @@ export function shutdownStory(lane: PodLane, shutdown: PodShutdown, endpoints: E
   ]
   return {
     mark: markOf(lane, shutdown, isOver),
-    text: `The kubelet ${verb} ${what}${cause ? `, because ${cause}` : ''}.`,
+    text: prose`The kubelet ${verb} ${what}${cause ? `, because ${cause}` : ''}.`,
     cause: trouble.filter(Boolean).join(' ') || undefined,
     steps: stepsOf(lane, shutdown, endpoints),
   }

@@ -12,6 +12,7 @@ import DiagnosisGate from '../../objects/diagnosis/DiagnosisGate.vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import Panel from '../../shared/design/Panel.vue'
 import StateMark from '../../shared/design/StateMark.vue'
+import CauseText from '../../shared/design/CauseText.vue'
 import { packetCommand, packetSources } from './packet-request.ts'
 
 /** Traces a packet from a pod or node to a name and port, and draws the rules on its path. The packet is not sent. */
@@ -141,7 +142,7 @@ async function follow(): Promise<void> {
         <StateMark :mark="trace.outcome === 'connected' ? 'completed' : 'failed'" :size="13" />{{ trace.preview.title }}
       </p>
       <DiagnosisGate>
-        <p class="reason selectable">{{ trace.preview.sentence }}</p>
+        <p class="reason selectable"><CauseText :text="trace.preview.sentence" /></p>
         <CallPicture :picture="trace.preview.picture" is-preview />
       </DiagnosisGate>
     </template>

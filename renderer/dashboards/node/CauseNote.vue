@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { keyOf } from '../../../main/api/machinery/object.ts'
 import { findingId } from '../../../main/explain/diagnosis/brief.ts'
+import type { Prose } from '../../../main/text/marked-text.ts'
 import { useFinding } from '../../objects/diagnosis/use-finding.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useNotice } from '../../shared/stores/notices.ts'
@@ -9,7 +10,7 @@ import MarkedText from '../picture/MarkedText.vue'
 
 /** Why the drawn work failed. It waits for a learner's prediction, as the sentence does. */
 const props = defineProps<{
-  text: string
+  text: Prose
   /** As `namespace/name`, if the text says what is wrong with that pod. */
   pod?: string | undefined
   /** For an earlier moment: the reason then. The pod's present finding is a repeat only if it has the same. */

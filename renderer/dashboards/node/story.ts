@@ -1,20 +1,20 @@
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
 import type { ObjectReference } from '../../../main/explain/objects/object.ts'
 import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
-import { code } from '../../../main/text/marked-text.ts'
+import { code, prose, type Prose } from '../../../main/text/marked-text.ts'
 
-/** The words for a picture. In `text` and `cause`, backticks mark names. */
+/** The words for a picture. */
 export interface Story {
   readonly mark: HealthMark
   /** The one sentence that says what the picture shows. */
-  readonly text: string
+  readonly text: Prose
   /** Why the work failed. It stands in the picture, below the failure. */
-  readonly cause?: string | undefined
+  readonly cause?: Prose | undefined
   /** A sentence for each step of the replay. */
-  readonly steps: readonly string[]
+  readonly steps: readonly Prose[]
 }
 
-export const plainStory = (text: string): Story => ({ mark: 'unknown', text, steps: [] })
+export const plainStory = (text: Prose): Story => ({ mark: 'unknown', text, steps: [] })
 
 /** The name in `namespace/name` or `namespace/name:port`. */
 export const nameIn = (key: string): string => key.split(/[/:]/)[1] ?? key
@@ -24,9 +24,9 @@ export const isSystemService = (name: string): boolean =>
   isSystemNamespace(name) || name.replace(/:.*/, '') === 'default/kubernetes'
 
 /** Names a pod as code after its noun, with its namespace unless that is the default or the system's. */
-export function podText(namespace: string, name: string): string {
-  if (isSystemNamespace(namespace)) return `system pod ${code(name)}`
-  return `pod ${code(namespace === 'default' ? name : `${namespace}/${name}`)}`
+export function podText(namespace: string, name: string): Prose {
+  if (isSystemNamespace(namespace)) return prose`system pod ${code(name)}`
+  return prose`pod ${code(namespace === 'default' ? name : `${namespace}/${name}`)}`
 }
 
 export function coreReference(kind: string, key: string): ObjectReference {

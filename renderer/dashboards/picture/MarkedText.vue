@@ -1,9 +1,9 @@
 <script setup lang="ts">
-import { markedParts } from '../../../main/text/marked-text.ts'
+import { markedParts, type Prose } from '../../../main/text/marked-text.ts'
 import { withoutTemplateHash } from '../../../main/text/pod-name.ts'
 
-/** A sentence whose names stand between backticks. */
-defineProps<{ text: string }>()
+/** A picture's sentence, in which a pod's name is shortened. */
+defineProps<{ text: Prose }>()
 </script>
 
 <template>

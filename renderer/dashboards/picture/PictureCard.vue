@@ -18,6 +18,7 @@ import type { Wire } from './wire.ts'
 import WireLayer from './WireLayer.vue'
 import { withheldCaption } from './withheld.ts'
 import WorkControls from './WorkControls.vue'
+import MarkedText from './MarkedText.vue'
 
 /** A picture under one sentence that says what it shows. The default slot gets the room that it has, in px. */
 const props = defineProps<{
@@ -54,7 +55,9 @@ const isGrey = computed(() => props.isLastKnown && !props.record)
     <figcaption data-part="caption">
       <p class="selectable" :aria-live="stage === undefined && !subject.isOpen ? 'off' : 'polite'">
         <span v-if="diagnosis.awaitsPrediction" class="second">{{ withheldCaption }}</span>
-        <template v-else-if="stage !== undefined">{{ playback?.steps[stage] }}</template>
+        <span v-else-if="stage !== undefined" class="sentence"
+          ><MarkedText :text="playback?.steps[stage] ?? ''"
+        /></span>
         <template v-else>
           <SentenceLead v-if="state" :record="record" :is-last-known="isLastKnown" />
           <StateMark v-if="mark === 'failed'" :mark="mark" :size="10" />

@@ -1,4 +1,4 @@
-import { code } from '../../../main/text/marked-text.ts'
+import { code, type Prose } from '../../../main/text/marked-text.ts'
 
 /** Marks a name or a `namespace/name` as code, without the default namespace. */
-export const markedName = (key: string): string => code(key.replace(/^default\//, ''))
+export const markedName = (key: string): Prose => code(key.replace(/^default\//, ''))

@@ -1,10 +1,11 @@
 import { computed, onScopeDispose, reactive, watch } from 'vue'
+import type { Prose } from '../../../main/text/marked-text.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
 
 /** The stages of what a picture shows. At rest, every step is reached and none is current. */
 export interface Playback {
   /** One sentence for each step. */
-  readonly steps: readonly string[]
+  readonly steps: readonly Prose[]
   readonly step: number | undefined
   reached(step: number): boolean
   play(): void
@@ -12,7 +13,7 @@ export interface Playback {
 }
 
 /** Gives the window's player the stages of the open picture. They end when `shown` changes. */
-export function usePlayback(shown: () => string | number | undefined, sentences: () => readonly string[]): Playback {
+export function usePlayback(shown: () => string | number | undefined, sentences: () => readonly Prose[]): Playback {
   const player = usePlayer()
   const steps = computed(sentences)
   watch(steps, (next) => (player.stages = next), { immediate: true })

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { CallRecord, CriView } from '../../../preload/contract/topics/node.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
-import { code } from '../../../main/text/marked-text.ts'
+import { code, prose } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
 import { durationText } from '../../../main/text/time.ts'
 import type { Part } from '../../shared/stores/part.ts'
@@ -57,8 +57,8 @@ const story = computed((): Story => {
   const call = chosenCall.value
   if (!call) return whole
   const took = call.pending ? 'had begun' : `took ${durationText(call.durationMs)}`
-  if (call.error) return { ...whole, text: `${code(call.method)} failed.`, cause: callText(call, pod.value) }
-  return { ...whole, text: `${code(call.method)} ${took}. ${callText(call, pod.value)}`, cause: undefined }
+  if (call.error) return { ...whole, text: prose`${code(call.method)} failed.`, cause: callText(call, pod.value) }
+  return { ...whole, text: prose`${code(call.method)} ${took}. ${callText(call, pod.value)}`, cause: undefined }
 })
 const playback = usePlayback(
   () => pod.value?.pod,

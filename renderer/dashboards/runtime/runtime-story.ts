@@ -1,10 +1,10 @@
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
-import { capitalized, lowerFirst } from '../../../preload/contract/letter-case.ts'
+import { capitalized } from '../../../preload/contract/letter-case.ts'
 import { criWords } from '../../../preload/contract/work-wording.ts'
 import { secondsText } from '../../../preload/contract/shutdown-text.ts'
 import type { CallRecord, CriContainer, CriRecord, CriSandbox, CriView } from '../../../preload/contract/topics/node.ts'
 import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
-import { code } from '../../../main/text/marked-text.ts'
+import { code, prose, type Prose } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
 import { briefError, podText, sentence, type Story } from '../node/story.ts'
 
@@ -62,11 +62,13 @@ export function callsOf({ calls, sandbox }: CriRecord): readonly CallRecord[] {
 }
 
 /** What was asked for, in plain words: `Start nginx`. */
-export function callLabel({ method, container, about }: CallRecord): string {
+function callDeed({ method, container, about }: CallRecord): string {
   const [, todo, object] = criWords(method)
   const name = method.endsWith('Image') ? shortImage(about) : (container ?? 'pod')
-  return `${capitalized(todo)} ${object.startsWith('the network') ? 'network' : object.replace(/# \w+/, name)}`
+  return `${todo} ${object.startsWith('the network') ? 'network' : object.replace(/# \w+/, name)}`
 }
+
+export const callLabel = (call: CallRecord): string => capitalized(callDeed(call))
 
 function stopText({ stop, container, pending, durationMs }: CallRecord): string {
   if (!stop) return `Container ${container} was not running.`
@@ -99,22 +101,22 @@ export function callText(call: CallRecord, { sandbox }: CriRecord): string {
   return texts[method] ?? `The runtime changed the limits of ${container ?? 'the sandbox'} in place.`
 }
 
-type Words = readonly [mark: HealthMark, text: string, cause?: string]
+type Words = readonly [mark: HealthMark, text: Prose, cause?: string]
 
-function podOf({ pod }: CriRecord): string {
+function podOf({ pod }: CriRecord): Prose {
   const [namespace = '', name = ''] = pod?.split('/') ?? []
   return podText(namespace, name)
 }
 
-const networkOf = ({ sandbox }: CriRecord): string =>
-  sandbox?.hostNetwork ? 'the node’s IP' : `IP ${code(sandbox?.ips[0])}`
+const networkOf = ({ sandbox }: CriRecord): Prose =>
+  sandbox?.hostNetwork ? 'the node’s IP' : prose`IP ${code(sandbox?.ips[0])}`
 
-function stopWords({ stop, pending }: CallRecord, container: string): Words {
+function stopWords({ stop, pending }: CallRecord, container: Prose): Words {
   const signal = stop ? ` with ${stop.signal}` : ''
-  if (pending) return ['terminating', `The runtime began to stop ${container}${signal}.`]
+  if (pending) return ['terminating', prose`The runtime began to stop ${container}${signal}.`]
   if (stop?.killed && stop.signal !== 'SIGKILL')
-    return ['completed', `The runtime killed ${container}, which kept running after ${stop.signal}.`]
-  return ['completed', `The runtime stopped ${container}${signal}.`]
+    return ['completed', prose`The runtime killed ${container}, which kept running after ${stop.signal}.`]
+  return ['completed', prose`The runtime stopped ${container}${signal}.`]
 }
 
 function words(record: CriRecord): Words {
@@ -123,60 +125,66 @@ function words(record: CriRecord): Words {
   const network = networkOf(record)
   const exited = containers.find((each) => each.name === record.exited)
   if (exited) {
-    const text = `The runtime saw container ${code(exited.name)} of ${pod} exit with code ${exited.exitCode}.`
+    const text = prose`The runtime saw container ${code(exited.name)} of ${pod} exit with code ${exited.exitCode}.`
     return [exited.exitCode === 0 ? 'completed' : 'failed', text]
   }
   const last = calls.at(-1)
   if (!last) return ['unknown', sandboxText(record, true)]
 
-  const did = (mark: HealthMark, deed: string): Words => [mark, `The runtime ${deed}.`]
-  const container = `container ${code(last.container)} in ${pod}`
-  const image = `image ${code(shortImage(last.about))}`
-  const forPod = record.pod === undefined ? '' : ` for ${pod}`
+  const did = (mark: HealthMark, deed: Prose): Words => [mark, prose`The runtime ${deed}.`]
+  const container = prose`container ${code(last.container)} in ${pod}`
+  const image = prose`image ${code(shortImage(last.about))}`
+  const forPod = record.pod === undefined ? '' : prose` for ${pod}`
   if (last.error) {
-    const deed = last.method === 'PullImage' ? `pull ${image}` : lowerFirst(callLabel(last))
-    return ['failed', `The runtime could not ${deed}${forPod}.`, callText(last, record)]
+    const deed = last.method === 'PullImage' ? prose`pull ${image}` : callDeed(last)
+    return ['failed', prose`The runtime could not ${deed}${forPod}.`, callText(last, record)]
   }
   switch (last.method) {
     case 'RunPodSandbox':
-      return did('pending', `created the sandbox of ${pod}, with ${network}`)
+      return did('pending', prose`created the sandbox of ${pod}, with ${network}`)
     case 'PullImage':
-      return did('pending', `${last.pending ? 'began to pull' : 'pulled'} ${image}${forPod}`)
+      return did('pending', prose`${last.pending ? 'began to pull' : 'pulled'} ${image}${forPod}`)
     case 'RemoveImage':
-      return did('completed', `deleted ${image} from the node`)
+      return did('completed', prose`deleted ${image} from the node`)
     case 'CreateContainer':
-      return did('pending', `created ${container}, with no process yet`)
+      return did('pending', prose`created ${container}, with no process yet`)
     case 'StartContainer': {
       const isRestart = containers.some((each) => each.name === last.container && each.attempt > 0)
       const built = calls.some(({ method, traceId }) => method === 'RunPodSandbox' && traceId === last.traceId)
       if (built && !isRestart)
-        return did('running', `built ${pod}: a sandbox with ${network} and ${counted(containers.length, 'container')}`)
-      return did('running', `${isRestart ? 'restarted' : 'started'} ${container}, which had ${network}`)
+        return did(
+          'running',
+          prose`built ${pod}: a sandbox with ${network} and ${counted(containers.length, 'container')}`,
+        )
+      return did('running', prose`${isRestart ? 'restarted' : 'started'} ${container}, which had ${network}`)
     }
     case 'Exec':
-      return did('running', `ran a command in container ${code(last.container)} of ${pod}`)
+      return did('running', prose`ran a command in container ${code(last.container)} of ${pod}`)
     case 'Attach':
-      return did('running', `connected a terminal to ${container}`)
+      return did('running', prose`connected a terminal to ${container}`)
     case 'StopContainer':
       return stopWords(last, container)
     case 'RemoveContainer':
-      return did('completed', `deleted ${container}`)
+      return did('completed', prose`deleted ${container}`)
     case 'StopPodSandbox':
-      return did('completed', `stopped the sandbox of ${pod}, and kept its containers for their logs`)
+      return did('completed', prose`stopped the sandbox of ${pod}, and kept its containers for their logs`)
     case 'RemovePodSandbox':
-      return did('completed', sandbox ? `removed an old sandbox of ${pod}` : `removed ${pod}, and kept its images`)
+      return did(
+        'completed',
+        sandbox ? prose`removed an old sandbox of ${pod}` : prose`removed ${pod}, and kept its images`,
+      )
     default:
-      return did('running', `resized ${pod}, whose processes kept running`)
+      return did('running', prose`resized ${pod}, whose processes kept running`)
   }
 }
 
 /** Says how a pod's sandbox stands, or how it stood if the record is recalled from the history. */
-export function sandboxText(record: CriRecord, isRecalled: boolean): string {
+export function sandboxText(record: CriRecord, isRecalled: boolean): Prose {
   const pod = podOf(record)
-  if (record.sandbox?.state !== 'ready') return `The sandbox of ${pod} ${isRecalled ? 'was' : 'is'} stopped.`
+  if (record.sandbox?.state !== 'ready') return prose`The sandbox of ${pod} ${isRecalled ? 'was' : 'is'} stopped.`
   const { length } = record.containers.filter(({ state }) => state === 'running')
   const running = length > 0 ? counted(length, 'running container') : 'no running container'
-  return `${capitalized(pod)} ${isRecalled ? 'had' : 'has'} a sandbox with ${running}.`
+  return prose`${capitalized(pod)} ${isRecalled ? 'had' : 'has'} a sandbox with ${running}.`
 }
 
 /** Each step is a call. */

@@ -6,6 +6,7 @@ import CommandHint from '../../shared/components/CommandHint.vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useTime } from '../../shared/stores/time.ts'
+import CauseText from '../../shared/design/CauseText.vue'
 import ReportColumn from '../debugger/ReportColumn.vue'
 import { alternativeText } from './decision-text.ts'
 import type { ManualBinding } from './use-placement.ts'
@@ -32,9 +33,9 @@ const command = computed(() => `${buildCommand('echo', [JSON.stringify(props.bin
       <p v-if="health" class="health"><StateMark :mark="health.mark" :size="11" />{{ health.sentence }}</p>
       <p v-else>It has been deleted.</p>
     </ReportColumn>
-    <ReportColumn class="aside" title="The scheduler" :share="5">{{
-      alternativeText(binding.preview, binding.node)
-    }}</ReportColumn>
+    <ReportColumn class="aside" title="The scheduler" :share="5"
+      ><CauseText :text="alternativeText(binding.preview, binding.node)"
+    /></ReportColumn>
   </div>
 </template>
 

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { Pod } from '../../../main/api/generated/types.ts'
 import { keyOf } from '../../../main/api/machinery/object.ts'
-import { code } from '../../../main/text/marked-text.ts'
+import { code, prose } from '../../../main/text/marked-text.ts'
 import type { QueuesView } from '../../../preload/contract/topics/scheduler.ts'
 import { unsetRequestNote } from '../../../main/api/machinery/decision-reason.ts'
 import { counted } from '../../../main/text/number.ts'
@@ -49,8 +49,8 @@ const sentence = computed(() => {
   if (manual.value) {
     const pod = markedName(manual.value.pod)
     return placement.binding
-      ? `You bound pod ${pod} to ${code(placement.binding.node)}. The API server does not check that it fits.`
-      : `Pod ${pod} waits for the held scheduler. Drag it onto a node, or press Step.`
+      ? prose`You bound pod ${pod} to ${code(placement.binding.node)}. The API server does not check that it fits.`
+      : prose`Pod ${pod} waits for the held scheduler. Drag it onto a node, or press Step.`
   }
   if (decision.value) return decisionCaption(decision.value, props.shown.isChosen ? 0 : props.shown.placedCount)
   return standingSentence(waiting.value)

@@ -1,6 +1,6 @@
 import { isNearTie, scoreLabels } from '../../../main/api/machinery/decision-reason.ts'
 import { remedyText } from '../../../main/api/machinery/node-fit.ts'
-import { capitalized } from '../../../preload/contract/letter-case.ts'
+import { capitalized, lowerFirst } from '../../../preload/contract/letter-case.ts'
 import type { Decision, NodeLoad, ScoredNode } from '../../../preload/contract/topics/scheduler.ts'
 
 export interface ScoreSegment {
@@ -118,13 +118,15 @@ function rejectionOf(
 }
 
 /** `node(s) had untolerated taint(s)` becomes `Untolerated taint`. */
-export function reasonText(reason: string): string {
+export function reasonClause(reason: string): string {
   const text = reason
     .replace(/^node\(s\) (had |were )?/, '')
     .replace("didn't", 'does not')
     .replaceAll('(s)', '')
-  return capitalized(text)
+  return lowerFirst(text)
 }
+
+export const reasonText = (reason: string): string => capitalized(reasonClause(reason))
 
 /** At most `max` nodes: the best ones, and rejected ones with different reasons first. */
 export function nodeRows({ node: chosen, scored, rejected, loads, explained }: Decision, max: number): NodeRow[] {

@@ -6,6 +6,7 @@ import { filterResults } from '../../../main/api/machinery/scheduler-message.ts'
 import { isSystemNamespace } from '../../../main/api/machinery/system-namespace.ts'
 import { schedulingEffects, taintText } from '../../../main/api/machinery/taints.ts'
 import { counted } from '../../../main/text/number.ts'
+import { prose, type Prose } from '../../../main/text/marked-text.ts'
 import { markedName } from '../picture/marked-name.ts'
 import { tense } from '../picture/tense.ts'
 import { reasonText, taintMeaning } from './node-rows.ts'
@@ -41,13 +42,13 @@ export function nodeBarrier({ spec }: Node): string {
   return taints.length === 0 ? '' : taintMeaning(taints) || `Has the taint ${taints.join(', ')}`
 }
 
-export function standingSentence(waiting: readonly Pod[]): string {
+export function standingSentence(waiting: readonly Pod[]): Prose {
   const [first] = waiting
   const is = tense('is', 'was')
   if (!first) return `No pod ${is} waiting for a node.`
   const fits = tense('fits', 'fit')
   if (waiting.length === 1)
-    return `Pod ${markedName(keyOf(first))} ${is} waiting${fitsNowhere(first) ? `, because no node ${fits} it` : ' for a node'}.`
+    return prose`Pod ${markedName(keyOf(first))} ${is} waiting${fitsNowhere(first) ? `, because no node ${fits} it` : ' for a node'}.`
   const reason = waiting.every(fitsNowhere) ? `, because no node ${fits} them` : ' for a node'
   return `${counted(waiting.length, 'pod')} ${tense('are', 'were')} waiting${reason}.`
 }

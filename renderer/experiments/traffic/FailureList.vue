@@ -10,6 +10,7 @@ import { clockText } from '../../../main/text/time.ts'
 import ShowCallButton from '../../shared/components/ShowCallButton.vue'
 import PodLink from './PodLink.vue'
 import { problemOfTraffic } from '../../../main/explain/diagnosis/traffic-problems.ts'
+import { prose } from '../../../main/text/marked-text.ts'
 import CauseText from '../../shared/design/CauseText.vue'
 import { countedProblems } from '../../objects/diagnosis/counted-problems.ts'
 
@@ -74,7 +75,7 @@ const openNode = (name: string): void => navigation.selectObject(nodeReference(n
               </template>
             </p>
             <p v-if="problem && showsAdvice" class="second">
-              <CauseText :text="`${problem.diagnosis.cause} `" />
+              <CauseText :text="prose`${problem.diagnosis.cause} `" />
               <a href="#" @click.prevent="navigation.go('problems', problem.id)">Open in Problems</a>
             </p>
             <p v-else-if="failure.fix && showsAdvice" class="second">Fix: {{ failure.fix }}</p>

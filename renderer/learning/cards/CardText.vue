@@ -1,12 +1,14 @@
 <script setup lang="ts">
-/** Plain text, with code between backticks. */
-defineProps<{ text: string }>()
+import { markedParts, type Prose } from '../../../main/text/marked-text.ts'
+
+/** A card's sentence. */
+defineProps<{ text: Prose }>()
 </script>
 
 <template>
   <span class="selectable">
-    <component :is="index % 2 ? 'code' : 'span'" v-for="(part, index) in text.split('`')" :key="index">{{
-      part
+    <component :is="part.isCode ? 'code' : 'span'" v-for="(part, index) in markedParts(text)" :key="index">{{
+      part.text
     }}</component>
   </span>
 </template>

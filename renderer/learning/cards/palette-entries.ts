@@ -1,6 +1,7 @@
 import { WalletCards } from '@lucide/vue'
 import { computed, shallowRef, watch, type ComputedRef } from 'vue'
 import type { CardSummary } from '../../../preload/contract/cards.ts'
+import { unmarked } from '../../../main/text/marked-text.ts'
 import { isOffered } from '../../shared/bridge/availability.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { leavesLab, type PaletteEntry } from '../../shared/design/palette-entry.ts'
@@ -20,7 +21,7 @@ export function useCardEntries(query: () => string): ComputedRef<readonly Palett
 
   const entryOf = (card: CardSummary): PaletteEntry => ({
     id: `card ${card.id}`,
-    title: card.goal.replaceAll('`', ''),
+    title: unmarked(card.goal),
     hint: 'card',
     minor: true,
     reading: 'card',

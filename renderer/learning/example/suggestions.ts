@@ -1,5 +1,6 @@
 /** What the example shop suggests. This is data without imports from the window, so that tests can run it on a cluster. */
 import type { Deployment } from '../../../main/api/generated/types.ts'
+import { code, prose, type Prose } from '../../../main/text/marked-text.ts'
 
 /** What a button does, in the order of these fields. */
 export interface Action {
@@ -28,7 +29,7 @@ export interface Suggestion extends Action {
   readonly id: string
   readonly title: string
   /** What to watch for. Names stand between backticks. */
-  readonly watch: string
+  readonly watch: Prose
   /** Ends the suggestion's fault. It takes the place of the suggestion's own action while it `isDue`. */
   readonly undo?: Action & { isDue(shop: ShopState): boolean }
   /** For a host that cannot open a port on the user's computer. */
@@ -115,7 +116,7 @@ export const suggestions: readonly Suggestion[] = [
     label: 'Power off',
     power: { zone, isOn: false },
     view: 'map/cluster',
-    watch: `Some visits fail for about 50 seconds, until the node of \`${zone}\` is NotReady. Then the other zones serve them all.`,
+    watch: prose`Some visits fail for about 50 seconds, until the node of ${code(zone)} is NotReady. Then the other zones serve them all.`,
     undo: { label: 'Power on', power: { zone, isOn: true }, isDue: (shop) => shop.isPoweredOff(zone) },
   },
   {

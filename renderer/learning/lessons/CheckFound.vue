@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { literal } from '../../../main/text/marked-text.ts'
+import { literal, prose } from '../../../main/text/marked-text.ts'
 import type { CheckLine } from '../../../preload/contract/lessons.ts'
 import CauseText from '../../shared/design/CauseText.vue'
 import { useNotice } from '../../shared/stores/notices.ts'
@@ -15,7 +15,8 @@ const text = computed(() => {
   if (found === props.earlier.at(-1)?.found) return ''
   const isTold = isRepeat.value || props.earlier.some((each) => each.found && each.finding?.id === finding?.id)
   const own = marked ?? literal((finding ? observed : found) ?? '')
-  return !finding || (own && isTold) ? own : `${own} ${finding.sentence}`.trim()
+  if (!finding || (own && isTold)) return own
+  return own ? prose`${own} ${finding.sentence}` : finding.sentence
 })
 </script>
 

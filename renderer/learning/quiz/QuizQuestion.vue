@@ -2,6 +2,7 @@
 import { Circle, CircleCheck, CircleX, Play } from '@lucide/vue'
 import { computed, onMounted, useTemplateRef, watch } from 'vue'
 import type { QuizRound } from '../../../preload/contract/quiz.ts'
+import { unmarked, type Prose } from '../../../main/text/marked-text.ts'
 import { useQuiz } from '../../shared/stores/quiz.ts'
 import CardText from '../cards/CardText.vue'
 import { inDays } from '../cards/text.ts'
@@ -16,7 +17,7 @@ const asked = computed(() => props.round.asked.at(-1)!)
 const outcome = computed(() => asked.value.outcome)
 const marks = { open: Circle, right: CircleCheck, wrong: CircleX }
 
-function markOf(choice: string): keyof typeof marks {
+function markOf(choice: Prose): keyof typeof marks {
   if (choice === outcome.value?.answer) return 'right'
   return choice === outcome.value?.choice ? 'wrong' : 'open'
 }
@@ -41,7 +42,7 @@ watch(outcome, (_, before) => before || showButton.value?.focus(), { flush: 'pos
         <!-- A disabled button would lose the keyboard's focus. -->
         <button
           v-for="choice in asked.choices"
-          :key="choice"
+          :key="unmarked(choice)"
           :class="markOf(choice)"
           :aria-pressed="choice === outcome?.choice"
           :aria-disabled="outcome !== undefined"

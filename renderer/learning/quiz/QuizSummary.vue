@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { CircleCheck, CircleX } from '@lucide/vue'
 import { computed, onMounted, useTemplateRef } from 'vue'
-import { unmarked } from '../../../main/text/marked-text.ts'
+import { prose, unmarked } from '../../../main/text/marked-text.ts'
 import { quizLength, type QuizRound } from '../../../preload/contract/quiz.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useQuiz } from '../../shared/stores/quiz.ts'
@@ -34,7 +34,7 @@ async function goOn(): Promise<void> {
         <CircleCheck v-else class="right" :size="17" role="img" aria-label="Right" />
         <div>
           <CardText class="second" :text="question" />
-          <CardText :text="`Answer: ${outcome?.answer}`" />
+          <CardText :text="prose`Answer: ${outcome?.answer}`" />
         </div>
         <button class="button" :aria-label="`Show me: ${unmarked(question)}`" @click="quiz.show(id)">Show me</button>
       </li>

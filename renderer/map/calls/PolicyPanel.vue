@@ -8,6 +8,7 @@ import { draftPolicies, type PolicyDraft } from '../../../main/explain/applicati
 import type { Snapshot } from '../../../main/explain/diagnosis/snapshot.ts'
 import { keyOf } from '../../../main/explain/objects/object.ts'
 import { counted } from '../../../main/text/number.ts'
+import { unmarked } from '../../../main/text/marked-text.ts'
 import CauseText from '../../shared/design/CauseText.vue'
 import DiagnosisGate from '../../objects/diagnosis/DiagnosisGate.vue'
 import { objectsMax } from '../../objects/editor/manifest.ts'
@@ -92,14 +93,14 @@ async function save(): Promise<void> {
         <p v-if="mayWrite() && !fitsEditor" class="second">
           The editor takes {{ objectsMax }} objects. Choose one namespace, or save the file and apply it with kubectl.
         </p>
-        <p class="second">{{ draft.warning }}</p>
+        <p class="second"><CauseText :text="draft.warning" /></p>
         <p><button class="button" @click="navigation.go('map', 'application', 'corrections')">Add a call…</button></p>
         <template v-if="cut.length">
           <h3 class="trouble">In use, and would be cut</h3>
           <PathTable :paths="cut" :namespace="only" />
         </template>
         <h3>Limits of this draft</h3>
-        <p v-for="note in draft.notes" :key="note"><CauseText :text="note" /></p>
+        <p v-for="note in draft.notes" :key="unmarked(note)"><CauseText :text="note" /></p>
         <template v-if="paths.opened.length">
           <h3>Would open {{ countOf(paths.opened) }}</h3>
           <p class="second">Existing policies drop these calls now.</p>

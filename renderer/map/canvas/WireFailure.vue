@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { Unplug } from '@lucide/vue'
 import { computed } from 'vue'
+import { unmarked } from '../../../main/text/marked-text.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { labelPlace, type DrawnWire } from './drawn-wires.ts'
 import { paths } from './paths.ts'
@@ -20,7 +21,7 @@ const at = computed(() => labelPlace(props.wire))
     data-map-item
     tabindex="-1"
     :aria-label="`${link.failure!.reason}: ${paths[link.path].title}, ${link.machine}`"
-    :title="link.failure!.cause.replaceAll('`', '')"
+    :title="unmarked(link.failure!.cause)"
     @click="navigation.go('map', 'path', link.path)"
   >
     <Unplug v-if="at.room < 60 || at.room >= 120" :size="11" aria-hidden="true" />

@@ -6,6 +6,7 @@ import { useNavigation } from '../../shared/stores/navigation.ts'
 import { markOf } from '../../../main/explain/diagnosis/marks.ts'
 import { windowFindings } from '../../objects/diagnosis/use-finding.ts'
 import type { Snapshot } from '../../../main/explain/diagnosis/snapshot.ts'
+import { unmarked } from '../../../main/text/marked-text.ts'
 import { useTraffic } from '../../experiments/traffic/store.ts'
 import { moveFocus } from '../canvas/spatial-focus.ts'
 import GraphCard from './GraphCard.vue'
@@ -137,7 +138,7 @@ const hovered = ref<string>()
     </p>
     <ProblemNote
       v-for="problem in problems"
-      :key="problem.cause"
+      :key="unmarked(problem.cause)"
       class="note"
       :problem="problem"
       @click="navigation.selectObject(referenceTo(problem.origin))"

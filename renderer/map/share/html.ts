@@ -4,7 +4,7 @@
  */
 import boardStyle from '../../shared/components/storyboard/storyboard.css?raw'
 import tokens from '../../shared/design/tokens.css?raw'
-import { markedParts, unmarked } from '../../../main/text/marked-text.ts'
+import { markedParts, unmarked, type Prose } from '../../../main/text/marked-text.ts'
 import { drawFrames } from './draw.ts'
 import { escaped, fontFace } from './markup.ts'
 import pageStyle from './page.css?raw'
@@ -73,7 +73,7 @@ function styleOf(count: number): string {
   return `${fontFace}\n${rules.replace(/\/\*.*?\*\//gs, '').replace(/\s+/g, ' ')}`
 }
 
-const marked = (sentence: string): string =>
+const marked = (sentence: Prose): string =>
   markedParts(sentence)
     .map(({ text, isCode }) => (isCode ? `<code class="name">${escaped(text)}</code>` : escaped(text)))
     .join('')

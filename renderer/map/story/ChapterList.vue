@@ -1,13 +1,14 @@
 <script setup lang="ts">
 import { computed, useTemplateRef, watch } from 'vue'
 import type { Chapter } from '../../../preload/contract/story.ts'
+import type { Prose } from '../../../main/text/marked-text.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
 import CauseText from '../../shared/design/CauseText.vue'
 import HopLeads from './HopLeads.vue'
 
 /** Chapters' sentences. Only those of the path have numbers, and end with what comes next. */
-const props = defineProps<{ chapters: readonly Chapter[]; isAside?: boolean; upcoming?: string | undefined }>()
+const props = defineProps<{ chapters: readonly Chapter[]; isAside?: boolean; upcoming?: Prose | undefined }>()
 const navigation = useNavigation()
 const player = usePlayer()
 const list = useTemplateRef('list')

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { useTemplateRef, watch } from 'vue'
 import type { Outcome } from '../../../preload/contract/story.ts'
+import { prose, type Prose } from '../../../main/text/marked-text.ts'
 import CauseText from '../../shared/design/CauseText.vue'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
@@ -8,8 +9,8 @@ import { usePlayer } from '../../shared/stores/player.ts'
 /** The reason for a story's result, and what to do about it. It is also the player's position after the last chapter. */
 defineProps<{
   outcome: Outcome
-  /** Replaces the outcome's sentence. Backticks mark names. */
-  reason?: string | undefined
+  /** Replaces the outcome's sentence. */
+  reason?: Prose | undefined
 }>()
 const navigation = useNavigation()
 const player = usePlayer()
@@ -44,7 +45,7 @@ watch(
       </template>
     </button>
     <p v-if="outcome.problem" class="second selectable">
-      <CauseText :text="`${outcome.problem.advice}.`" />{{ ' ' }}
+      <CauseText :text="prose`${outcome.problem.advice}.`" />{{ ' ' }}
       <button class="link" @click="navigation.go('problems')">Show the fix in Problems</button>
     </p>
   </div>

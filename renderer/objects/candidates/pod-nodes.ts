@@ -1,9 +1,9 @@
 import { lossReason } from '../../../main/api/machinery/decision-reason.ts'
 import { rejectedNodes, remedyText } from '../../../main/api/machinery/node-fit.ts'
 import { nodeReference } from '../../../main/explain/objects/object.ts'
-import { lowerFirst } from '../../../preload/contract/letter-case.ts'
+import { capitalized } from '../../../preload/contract/letter-case.ts'
 import type { ComputeResources, Decision, NodeTrial, Ranking } from '../../../preload/contract/topics/scheduler.ts'
-import { millicoreText, reasonText } from '../../dashboards/scheduler/node-rows.ts'
+import { millicoreText, reasonClause } from '../../dashboards/scheduler/node-rows.ts'
 import { memoryText } from '../../shared/format/resources.ts'
 import type { Candidate } from './candidate.ts'
 
@@ -47,32 +47,32 @@ export function recordedResults({
 }
 
 /** Why the filters reject a node, with the figures. */
-export function failureText(node: NodeTrial, requests: ComputeResources): string {
+export function failureText(node: NodeTrial, requests: ComputeResources, taints: readonly string[] = []): string {
   const withFigures = (reason: string): string => {
     const resource = resources.find((each) => each.reason === reason)
-    if (!resource || !node.allocatable || !node.requested) return reasonText(reason)
+    if (reason.includes('untolerated taint') && taints.length > 0) return `untolerated taint ${taints.join(', ')}`
+    if (!resource || !node.allocatable || !node.requested) return reasonClause(reason)
     const { key, text } = resource
     const [wanted, total] = [requests[key], node.allocatable[key]]
     const free = `${text(Math.max(0, total - node.requested[key]))} free`
-    return `${reason} (needs ${text(wanted)}, ${free}${wanted > total ? ` of only ${text(total)}` : ''})`
+    return `${reasonClause(reason)} (needs ${text(wanted)}, ${free}${wanted > total ? ` of only ${text(total)}` : ''})`
   }
   const texts = node.failures.flatMap(({ plugin, reasons }) =>
-    plugin === 'NodeUnschedulable' ? 'Cordoned' : reasons.map(withFigures),
+    plugin === 'NodeUnschedulable' ? 'cordoned' : reasons.map(withFigures),
   )
-  return texts.map((text, index) => (index === 0 ? text : lowerFirst(text))).join('; ')
+  return texts.join('; ')
 }
 
 /** The nodes of a past choice. They may have changed since, so it advises nothing. */
 export function pastCandidates(decision: Decision): Candidate[] {
   return nodeCandidates(recordedResults(decision), 'Chosen', (node) => {
     const taints = decision.loads.find((load) => load.node === node.node)?.taints ?? []
-    const reason = `At that time: ${lowerFirst(failureText(node, decision.requests))}`
-    return reason.replace('untolerated taint', (words) => `${words} ${taints.join(', ')}`.trim())
+    return `At that time: ${failureText(node, decision.requests, taints)}`
   })
 }
 
 const failureWithRemedy = (node: NodeTrial, requests: ComputeResources): string =>
-  [failureText(node, requests), remedyText(node)].filter(Boolean).join('. ')
+  [capitalized(failureText(node, requests)), remedyText(node)].filter(Boolean).join('. ')
 
 /** `label` is the result of the chosen node. */
 export function nodeCandidates(results: NodeResults, label: string, rejectionText = failureWithRemedy): Candidate[] {

@@ -4,6 +4,7 @@ import type { HealthMark } from '../../../main/api/kinds/kind.ts'
 import { bisectText, progressText, testedUndo } from '../../../main/explain/diagnosis/bisect-text.ts'
 import { offered } from '../../../main/explain/diagnosis/offered-commands.ts'
 import { clockText } from '../../../main/text/time.ts'
+import { prose, type Prose } from '../../../main/text/marked-text.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
@@ -22,12 +23,12 @@ const [navigation, player, searches, toasts] = [useNavigation(), usePlayer(), us
 const { writesFromNow } = useCommands()
 
 const result = computed(() => (props.search && !isSearching(props.search) ? props.search : undefined))
-const words = computed((): { mark: HealthMark; verdict: string; detail: string } | undefined => {
+const words = computed((): { mark: HealthMark; verdict: string; detail: Prose } | undefined => {
   const { search } = props
   if (!search) return undefined
   if (!isSearching(search)) return { mark: search.state === 'found' ? 'running' : 'unknown', ...bisectText(search) }
   const { verdict, detail } = progressText(search)
-  return { mark: 'pending', verdict, detail: `${detail}. Your lab does not change.` }
+  return { mark: 'pending', verdict, detail: prose`${detail}. Your lab does not change.` }
 })
 const change = computed(() => (result.value && 'change' in result.value ? result.value.change : undefined))
 const other = computed(() => (result.value?.state === 'found' ? result.value.other : undefined))

@@ -1,10 +1,11 @@
 <script setup lang="ts">
 import { unknownPart } from '../../../main/explain/diagnosis/brief.ts'
-import { capitalized } from '../../../preload/contract/letter-case.ts'
+import { asSentence } from '../../../preload/contract/letter-case.ts'
+import type { Prose } from '../../../main/text/marked-text.ts'
 import CauseText from '../../shared/design/CauseText.vue'
 
 /** For a symptom whose cause was not found. With a suspect, the cause is likely and not proven. */
-defineProps<{ checked: readonly string[]; hasSuspect?: boolean; isSymptom?: boolean }>()
+defineProps<{ checked: readonly Prose[]; hasSuspect?: boolean; isSymptom?: boolean }>()
 </script>
 
 <template>
@@ -14,8 +15,8 @@ defineProps<{ checked: readonly string[]; hasSuspect?: boolean; isSymptom?: bool
       was checked:
     </h3>
     <ul class="second selectable">
-      <li v-for="clause in checked" :key="clause">
-        <CauseText :text="`${capitalized(clause)}.`" />
+      <li v-for="(clause, index) in checked" :key="index">
+        <CauseText :text="asSentence(clause)" />
       </li>
     </ul>
   </div>

@@ -4,6 +4,7 @@ import { computed, ref } from 'vue'
 import { fixOf } from '../../../main/explain/diagnosis/brief.ts'
 import type { Finding } from '../../../main/explain/diagnosis/diagnosis.ts'
 import type { ApiObject } from '../../../main/explain/objects/object.ts'
+import type { Prose } from '../../../main/text/marked-text.ts'
 import CauseText from '../../shared/design/CauseText.vue'
 import { useChangeSearches } from './change-searches.ts'
 import FindingEvidence from './FindingEvidence.vue'
@@ -12,7 +13,7 @@ import FindingLinks from './FindingLinks.vue'
 import FindingSubject from './FindingSubject.vue'
 
 /** What follows a finding's cause, in Problems. The slot holds further actions. */
-const props = defineProps<{ finding: Finding; effect?: string | undefined; victims?: readonly ApiObject[] }>()
+const props = defineProps<{ finding: Finding; effect?: Prose | undefined; victims?: readonly ApiObject[] }>()
 const searches = useChangeSearches()
 const shown = computed(() => searches.proven(props.finding))
 const showsEvidence = ref(false)

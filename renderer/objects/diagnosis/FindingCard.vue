@@ -3,6 +3,7 @@ import { ChevronRight } from '@lucide/vue'
 import { computed, ref } from 'vue'
 import { findingId, subjectOf } from '../../../main/explain/diagnosis/brief.ts'
 import { referenceTo, sameReference, type ApiObject } from '../../../main/explain/objects/object.ts'
+import { prose } from '../../../main/text/marked-text.ts'
 import { useNotice } from '../../shared/stores/notices.ts'
 import { showField } from '../../shared/stores/shown-field.ts'
 import CauseText from '../../shared/design/CauseText.vue'
@@ -30,7 +31,9 @@ const isCloser = ref(false)
   <div class="finding-card" :class="{ warning: shown.warning, victim: finding.isVictim }">
     <div>
       <h2><ReasonLabel :finding="shown" :is-victim="finding.isVictim" /></h2>
-      <p class="selectable"><CauseText :text="finding.effect ? `${shown.cause} ${finding.effect}` : shown.cause" /></p>
+      <p class="selectable">
+        <CauseText :text="finding.effect ? prose`${shown.cause} ${finding.effect}` : shown.cause" />
+      </p>
     </div>
     <dl v-if="isElsewhere"><FindingSubject :finding="shown" :brief="!!target" /></dl>
     <FindingFix :finding="finding.diagnosis" :brief="!isCloser" is-in-inspector>

@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import { findingId, fixOf, remedyText } from '../../../main/explain/diagnosis/brief.ts'
 import type { Finding } from '../../../main/explain/diagnosis/diagnosis.ts'
+import { prose } from '../../../main/text/marked-text.ts'
 import { useImages } from '../../shared/stores/images.ts'
 import { fixAction, useNotice } from '../../shared/stores/notices.ts'
 import AddonRemedy from '../../shell/addons/AddonRemedy.vue'
@@ -60,7 +61,7 @@ const toggle = (part: 'diff' | 'undo'): void => void (open.value = open.value ==
     <p v-else-if="finding.remedy" class="selectable"><CauseText :text="remedyText(finding)!" /></p>
     <WaitActions v-if="finding.waitsFor" v-bind="finding.waitsFor" />
     <ImageRemedies v-if="missing && finding.remedy" :missing="missing" />
-    <p><CauseText :text="`${purpose}${fix.type === 'undo' ? '.' : ':'}`" /></p>
+    <p><CauseText :text="prose`${purpose}${fix.type === 'undo' ? '.' : ':'}`" /></p>
     <FixCommands v-if="fix.type !== 'undo'" :commands="fix.commands" />
     <div class="actions">
       <button

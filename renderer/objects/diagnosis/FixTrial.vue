@@ -4,6 +4,7 @@ import type { HealthMark } from '../../../main/api/kinds/kind.ts'
 import type { Fix } from '../../../main/explain/diagnosis/brief.ts'
 import { counted } from '../../../main/text/number.ts'
 import { trialLimits } from '../../../preload/contract/fixes.ts'
+import { unmarked } from '../../../main/text/marked-text.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import CauseText from '../../shared/design/CauseText.vue'
 import ExperimentResult from './ExperimentResult.vue'
@@ -69,7 +70,7 @@ watch(output, () => (showsSecrets.value = false))
   <ExperimentResult :mark="words?.[0]" :verdict="words?.[1]">
     <template v-if="trial && words">
       <ul v-if="newProblems.length" class="selectable" aria-label="New problems">
-        <li v-for="cause in newProblems.slice(0, problemsMax)" :key="cause"><CauseText :text="cause" /></li>
+        <li v-for="cause in newProblems.slice(0, problemsMax)" :key="unmarked(cause)"><CauseText :text="cause" /></li>
         <li v-if="newProblems.length > problemsMax">And {{ newProblems.length - problemsMax }} more.</li>
       </ul>
       <button v-if="output && mayQuoteSecrets && !showsSecrets" class="reveal" @click="showsSecrets = true">

@@ -12,6 +12,7 @@ import MissingImages from './MissingImages.vue'
 import ProblemCard from './ProblemCard.vue'
 import type { Finding } from '../../../main/explain/diagnosis/diagnosis.ts'
 import type { Problem } from '../../../main/explain/diagnosis/problems.ts'
+import { unmarked, type Prose } from '../../../main/text/marked-text.ts'
 import { useProblems } from './use-problems.ts'
 import { describeFailures, isFailedRead } from '../../shared/api/watched-lists.ts'
 import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
@@ -41,7 +42,7 @@ const missing = computed(() => [
   ...new Set(problems.value.filter(hasRemedy).flatMap(({ diagnosis }) => diagnosis.image ?? [])),
 ])
 const all = computed(() => [...others.value, ...problems.value.map(({ diagnosis }) => diagnosis)])
-const matches = (text: string): boolean => text.toLowerCase().includes(filter.value.trim().toLowerCase())
+const matches = (text: Prose): boolean => unmarked(text).toLowerCase().includes(filter.value.trim().toLowerCase())
 const matchingOthers = computed(() => others.value.filter(({ reason, cause }) => [reason, cause].some(matches)))
 const matching = computed(() => {
   return problems.value.filter(({ diagnosis: { origin, reason, cause }, affected, culprit }) => {
@@ -70,7 +71,7 @@ const cards = computed(() => {
   }
   return [
     ...matchingOthers.value.map((finding, index) => ({
-      key: keyOf(finding, finding.cause),
+      key: keyOf(finding, unmarked(finding.cause)),
       card: { finding, initiallyOpen: index === 0 },
     })),
     ...matching.value.slice(0, limit.value).map((problem) => ({

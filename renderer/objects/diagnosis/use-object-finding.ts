@@ -4,6 +4,7 @@ import { createDiagnoser } from '../../../main/explain/diagnosis/diagnose.ts'
 import type { Diagnosis } from '../../../main/explain/diagnosis/diagnosis.ts'
 import { markOf } from '../../../main/explain/diagnosis/marks.ts'
 import { referenceTo, sameReference, type ApiObject } from '../../../main/explain/objects/object.ts'
+import type { Prose } from '../../../main/text/marked-text.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { countedProblems } from './counted-problems.ts'
 import { useFinding } from './use-finding.ts'
@@ -13,7 +14,7 @@ import { useSnapshot } from './use-snapshot.ts'
 export interface ObjectFinding {
   readonly diagnosis: Diagnosis
   /** What the fault does to the object, or else what the object breaks. */
-  readonly effect: string | undefined
+  readonly effect: Prose | undefined
   /** The culprit is outside the object's workload. */
   readonly isVictim: boolean
 }

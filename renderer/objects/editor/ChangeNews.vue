@@ -1,13 +1,14 @@
 <script setup lang="ts">
+import { unmarked, type Prose } from '../../../main/text/marked-text.ts'
 import CauseText from '../../shared/design/CauseText.vue'
 
 /** What other clients have done to a reviewed object. The region exists while it is empty, so that news is announced. */
-defineProps<{ news: readonly string[] }>()
+defineProps<{ news: readonly Prose[] }>()
 </script>
 
 <template>
   <div class="change-news selectable" aria-live="polite">
-    <p v-for="sentence in news" :key="sentence"><CauseText :text="sentence" /></p>
+    <p v-for="sentence in news" :key="unmarked(sentence)"><CauseText :text="sentence" /></p>
   </div>
 </template>
 

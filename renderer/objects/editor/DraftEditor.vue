@@ -8,7 +8,7 @@ import { useLab } from '../../shared/stores/lab.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
 import CommandHint from '../../shared/components/CommandHint.vue'
-import { code } from '../../../main/text/marked-text.ts'
+import { code, prose } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
 import { askFirst, waysBack } from '../../shared/stores/confirmation.ts'
 import { useApplyCommand } from './apply-command.ts'
@@ -187,7 +187,7 @@ async function discard(): Promise<void> {
   const confirmed = await askFirst({
     title: 'Discard the draft?',
     action: 'Discard',
-    text: `This deletes your unsaved edits of ${code(props.source.name)}.`,
+    text: prose`This deletes your unsaved edits of ${code(props.source.name)}.`,
     wayBack: unstored.get(key) ? waysBack.none : waysBack.trash,
   })
   if (!confirmed) return

@@ -168,7 +168,7 @@ describe('after a command', () => {
   test('a hint stands on its line while the text is the one that was refused', async () => {
     const { open, emit } = await labWith({ [file.path]: 'a:\n  b: 1\n' })
     const editor = await open(file)
-    const place = { path: 'a.yaml', line: 2, file }
+    const place = { path: 'a.yaml', line: 2, file, name: 'Line 2 of `a.yaml`', mistake: 'it is wrong' }
     const hint = { id: 1, machine: file.machine, topic: 'syntax', text: 'Line 2 of `a.yaml`: it is wrong.', place }
     emit['hints.state']({ recent: [hint], currentId: 1 })
     const refusals = () => editor.getComponent(DraftEditor).props('refusals')

@@ -2,7 +2,8 @@ import { defineStore } from 'pinia'
 import { shallowRef } from 'vue'
 import type { Hint } from '../../../preload/contract/hints.ts'
 import type { ManifestMistake } from '../../../preload/contract/manifest-check.ts'
-import { splitAtPlace, useHints } from '../../shared/stores/hints.ts'
+import { asSentence } from '../../../preload/contract/letter-case.ts'
+import { useHints } from '../../shared/stores/hints.ts'
 import { draftKey } from './drafts.ts'
 import { sourceOf } from './file-source.ts'
 
@@ -11,7 +12,7 @@ function mistakeOf(hint: Hint, text: string): ManifestMistake[] {
   const line = lines[hint.place!.line - 1]
   if (line === undefined || hint.topic === 'effect') return []
   const to = lines.join('\n').length
-  const sentence = splitAtPlace(hint).rest.replace(/^: (.)/, (_, first: string) => first.toUpperCase())
+  const sentence = asSentence(hint.place!.mistake)
   const from = to - (line.trimStart() || line).length
   return [{ from, to, type: 'refused', severity: 'error', topic: hint.topic, rule: hint.rule, text: sentence }]
 }

@@ -8,7 +8,7 @@ import {
 } from '../../../main/api/machinery/object-changes.ts'
 import { managedFieldsOf, managersOf } from '../../../main/explain/objects/field-managers.ts'
 import { fieldAt, overlaps, pathText, type FieldPath } from '../../../main/explain/objects/field-path.ts'
-import { code } from '../../../main/text/marked-text.ts'
+import { code, prose, type Prose } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
 import { listText } from '../../dashboards/picture/words.ts'
 import { lastApplied, lastAppliedOf, userFields, type Manifest } from './manifest.ts'
@@ -92,21 +92,21 @@ function findConflicts(seen: Manifest | undefined, live: Manifest, result: Manif
   return [...recent, ...older]
 }
 
-function valueText(value: unknown): string {
+function valueText(value: unknown): Prose {
   const text = typeof value === 'string' && /^.+$/.test(value) ? value : JSON.stringify(value)
   return code(text.length > valueLengthMax ? `${text.slice(0, valueLengthMax)}…` : text)
 }
 
-const whoText = (managers: readonly string[]): string =>
+const whoText = (managers: readonly string[]): Prose =>
   managers.length > 0 ? listText(managers.map(code)) : 'Another client'
 
-function conflictText({ path, before, now, managers }: Conflict, hidesValues: boolean): string {
+function conflictText({ path, before, now, managers }: Conflict, hidesValues: boolean): Prose {
   const [who, field] = [whoText(managers), code(pathText(path))]
   const undoes = 'Applying overwrites that change.'
-  if (hidesValues) return `${who} ${now === undefined ? 'removed' : 'changed'} ${field}. ${undoes}`
-  if (now === undefined) return `${who} removed ${field}, which was ${valueText(before)}. ${undoes}`
-  if (before === undefined) return `${who} set ${field} to ${valueText(now)}. ${undoes}`
-  return `${who} changed ${field} from ${valueText(before)} to ${valueText(now)}. ${undoes}`
+  if (hidesValues) return prose`${who} ${now === undefined ? 'removed' : 'changed'} ${field}. ${undoes}`
+  if (now === undefined) return prose`${who} removed ${field}, which was ${valueText(before)}. ${undoes}`
+  if (before === undefined) return prose`${who} set ${field} to ${valueText(now)}. ${undoes}`
+  return prose`${who} changed ${field} from ${valueText(before)} to ${valueText(now)}. ${undoes}`
 }
 
 /** Returns sentences with marked names. `result` is undefined if the object has had no dry run. */
@@ -115,7 +115,7 @@ export function describeOutsideChanges(
   live: Manifest | undefined,
   result: Manifest | undefined,
   isEdit: boolean,
-): string[] {
+): Prose[] {
   if (!live) return seen ? ['This object was deleted meanwhile. Applying creates it again.'] : []
   const conflicts = result ? findConflicts(seen, live, result, isEdit) : []
   const sentences = conflicts.slice(0, conflictsMax).map((conflict) => conflictText(conflict, isSecret(live)))
@@ -123,7 +123,7 @@ export function describeOutsideChanges(
     sentences.push(`Applying also overwrites changes to ${counted(conflicts.length - conflictsMax, 'other field')}.`)
   if (!seen) {
     const creators = managedFieldsOf(live).flatMap(({ manager, subresource }) => (subresource ? [] : (manager ?? [])))
-    return [`${whoText(creators.slice(0, 1))} created this object meanwhile.`, ...sentences]
+    return [prose`${whoText(creators.slice(0, 1))} created this object meanwhile.`, ...sentences]
   }
   if (seen.metadata.uid && seen.metadata.uid !== live.metadata.uid)
     return ['This object was deleted and created again meanwhile.', ...sentences]

@@ -9,7 +9,7 @@ function failureOf(text: string, parse: (text: string) => unknown): { message: s
     parse(text)
   } catch (error) {
     if (!(error instanceof ManifestError)) throw error
-    const { message, offset } = error
+    const { sentence: message, offset } = error
     return { message, line: offset === undefined ? undefined : text.slice(0, offset).split('\n').length }
   }
   throw new Error('The text was accepted')

@@ -5,7 +5,7 @@ import { YamlSyntaxError } from '../../../main/api/machinery/codec/yaml-cursor.t
 import { yamlDocuments } from '../../../main/api/machinery/codec/yaml.ts'
 import { isObject, type JsonObject } from '../../../main/api/machinery/json-value.ts'
 import { referenceTo } from '../../../main/explain/objects/object.ts'
-import { code, literal } from '../../../main/text/marked-text.ts'
+import { code, literal, prose, unmarked, type Prose } from '../../../main/text/marked-text.ts'
 import { fieldRange } from './field-range.ts'
 import { inNamespace, objectsMax, type Manifest } from './manifest.ts'
 
@@ -13,9 +13,12 @@ import { inNamespace, objectsMax, type Manifest } from './manifest.ts'
 export class ManifestError extends Error {
   /** Where the fault is in the text. Undefined if it concerns the whole text. */
   readonly offset: number | undefined
+  /** The message, with its marks. */
+  readonly sentence: Prose
 
-  constructor(message: string, offset?: number, options?: ErrorOptions) {
-    super(message, options)
+  constructor(sentence: Prose, offset?: number, options?: ErrorOptions) {
+    super(unmarked(sentence), options)
+    this.sentence = sentence
     this.offset = offset
   }
 }
@@ -51,7 +54,7 @@ function placedManifests(text: string): { readonly object: Manifest; readonly of
       const offset = contentAfter(text, from)
       for (const item of itemsOf(value)) {
         const missing = missingField(item)
-        if (missing) throw new ManifestError(`This object needs ${code(missing)}, as a string.`, offset)
+        if (missing) throw new ManifestError(prose`This object needs ${code(missing)}, as a string.`, offset)
         if (placed.push({ object: item as Manifest, offset }) > objectsMax)
           throw new ManifestError(`The manifest has more than ${objectsMax} objects. Use kubectl apply.`)
       }
@@ -74,7 +77,7 @@ function contentAfter(text: string, from: number): number {
 /** Places the error of the first document after `end`. */
 function unreadable(text: string, end: number, cause: DecodeError): ManifestError {
   if (!(cause instanceof YamlSyntaxError))
-    return new ManifestError(`This cannot be read: ${literal(cause.message)}.`, contentAfter(text, end), { cause })
+    return new ManifestError(prose`This cannot be read: ${literal(cause.message)}.`, contentAfter(text, end), { cause })
   let start = end
   for (const { offset } of yamlDocuments(text)) {
     if (offset < end) continue
@@ -82,7 +85,7 @@ function unreadable(text: string, end: number, cause: DecodeError): ManifestErro
     break
   }
   const offset = Math.min(start + cause.offset, text.trimEnd().length)
-  return new ManifestError(`This is not valid YAML: ${literal(cause.problem)}.`, offset, { cause })
+  return new ManifestError(prose`This is not valid YAML: ${literal(cause.problem)}.`, offset, { cause })
 }
 
 function itemsOf(value: unknown): readonly unknown[] {

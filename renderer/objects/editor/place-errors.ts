@@ -18,5 +18,5 @@ export async function placeError(text: ManifestText, error: unknown, object = 0)
   const start = text.text.slice(0, error.offset).lastIndexOf('\n') + 1
   const [, indent = '', rest = ''] = /^([ \t]*(?=\S))?(.*)/.exec(text.text.slice(start))!
   const from = start + indent.length
-  return [{ from, to: from + rest.length, type: 'syntax', severity: 'error', topic: 'syntax', text: error.message }]
+  return [{ from, to: from + rest.length, type: 'syntax', severity: 'error', topic: 'syntax', text: error.sentence }]
 }

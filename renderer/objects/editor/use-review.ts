@@ -1,6 +1,7 @@
 import { computed, onScopeDispose, shallowRef, watch, type ComputedRef } from 'vue'
 import { groupBy } from '../../../main/explain/objects/group-by.ts'
 import type { ApiObject } from '../../../main/explain/objects/object.ts'
+import type { Prose } from '../../../main/text/marked-text.ts'
 import { usePaths } from '../../shared/api/collection.ts'
 import { withFieldSelector } from '../../shared/api/field-selector.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
@@ -14,7 +15,7 @@ export interface ReviewedChange extends Change {
   /** The live object when the review or the edit began. */
   readonly seen: Manifest | undefined
   /** What other clients have done since, as sentences with marked names. */
-  readonly news: readonly string[]
+  readonly news: readonly Prose[]
 }
 
 interface Shown {

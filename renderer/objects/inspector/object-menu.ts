@@ -5,6 +5,7 @@ import { resourcePath, type Resource } from '../../shared/api/discovery.ts'
 import { podOf } from '../../../main/explain/objects/relations/pod-template.ts'
 import { referenceTo, type ApiObject } from '../../../main/explain/objects/object.ts'
 import { buildCommand } from '../../../main/text/build-command.ts'
+import { code, prose } from '../../../main/text/marked-text.ts'
 import { withContext } from '../../shared/commands/with-context.ts'
 import type { MenuAction } from '../../shared/design/menu-action.ts'
 import { useDebugger } from '../../shared/stores/debugger.ts'
@@ -83,7 +84,7 @@ function run(action: Action, { metadata: { name, namespace } }: ApiObject, resou
   const [lab, terminals, toasts] = [useLab(), useTerminals(), useToasts()]
   const path = resourcePath(resource, namespace, name)
   if (action.run === 'delete') {
-    const what = `${resource.kind} \`${name}\``
+    const what = prose`${resource.kind} ${code(name)}`
     askFirst(deletionQuestion(`Delete this ${resource.kind}?`, what, [action.command]))
       .then((confirmed) => confirmed && deleteObject(path))
       .catch((error: unknown) => toasts.failure(`${name} was not deleted`, error))

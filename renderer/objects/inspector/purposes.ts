@@ -16,38 +16,39 @@ import { labelText } from '../../../main/explain/diagnosis/diagnosis.ts'
 import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { typeOf, type TypeName } from '../../../main/explain/objects/relations/object-reader.ts'
 import { podOf } from '../../../main/explain/objects/relations/pod-template.ts'
-import { code } from '../../../main/text/marked-text.ts'
+import { code, prose, type Prose } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
 import { listText } from '../../dashboards/picture/words.ts'
 
-const codeList = (values: readonly (string | undefined)[]): string => listText([...new Set(values)].map(code), 2)
-const imagesOf = (object: ApiObject): string =>
+const codeList = (values: readonly (string | undefined)[]): Prose => listText([...new Set(values)].map(code), 2)
+const imagesOf = (object: ApiObject): Prose =>
   codeList(podOf(object)?.spec?.containers?.map(({ image }) => image) ?? []) || 'no image'
-const replicasOf = (workload: ApiObject & Pick<Deployment, 'spec'>): string =>
-  `${counted(workload.spec?.replicas ?? 1, 'pod')} of ${imagesOf(workload)}`
+const replicasOf = (workload: ApiObject & Pick<Deployment, 'spec'>): Prose =>
+  prose`${counted(workload.spec?.replicas ?? 1, 'pod')} of ${imagesOf(workload)}`
 
-function pod(object: ApiObject & Pod): string {
+function pod(object: ApiObject & Pod): Prose {
   const isReady = object.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True')
-  return `It runs ${imagesOf(object)}, and is ${isReady ? 'ready' : 'not ready'}.`
+  return prose`It runs ${imagesOf(object)}, and is ${isReady ? 'ready' : 'not ready'}.`
 }
 
-function service({ metadata, spec }: Service): string | undefined {
+function service({ metadata, spec }: Service): Prose | undefined {
   if (spec?.type === 'ExternalName') return undefined
   const labels = labelText(spec?.selector)
-  const targets = labels ? `the ready pods that have ${code(labels)}` : 'the addresses in its EndpointSlices'
-  if (spec?.clusterIP === 'None') return `It has no cluster IP. A DNS lookup of its name finds ${targets}.`
+  const targets = labels ? prose`the ready pods that have ${code(labels)}` : 'the addresses in its EndpointSlices'
+  if (spec?.clusterIP === 'None') return prose`It has no cluster IP. A DNS lookup of its name finds ${targets}.`
   const addresses = codeList(spec?.ports?.map(({ port }) => `${metadata.name}:${port}`) ?? [metadata.name])
-  return `It sends each connection for ${addresses} to one of ${targets}.`
+  return prose`It sends each connection for ${addresses} to one of ${targets}.`
 }
 
-function ingress({ spec }: Ingress): string {
+function ingress({ spec }: Ingress): Prose {
   const backends = [
     spec?.defaultBackend,
     ...(spec?.rules ?? []).flatMap(({ http }) => http?.paths.map(({ backend }) => backend)),
   ]
   const names = new Set(backends.flatMap((backend) => backend?.service?.name ?? []))
-  const targets = names.size > 0 ? `${names.size > 1 ? 'Services' : 'Service'} ${codeList([...names])}` : 'its backends'
-  return `It routes HTTP requests from outside the cluster to ${targets}.`
+  const targets =
+    names.size > 0 ? prose`${names.size > 1 ? 'Services' : 'Service'} ${codeList([...names])}` : 'its backends'
+  return prose`It routes HTTP requests from outside the cluster to ${targets}.`
 }
 
 function networkPolicy({ spec }: NetworkPolicy): string {
@@ -60,26 +61,27 @@ function node({ spec }: Node): string {
   return `It is ready, and ${isReserved ? 'takes only new pods that tolerate its taints' : 'can take new pods'}.`
 }
 
-function autoscaler({ spec }: V2HorizontalPodAutoscaler): string {
+function autoscaler({ spec }: V2HorizontalPodAutoscaler): Prose {
   const { scaleTargetRef, minReplicas = 1, maxReplicas } = spec
-  const target = `${scaleTargetRef.kind} ${code(scaleTargetRef.name)}`
-  return `It scales ${target} to suit its metrics, between ${minReplicas} and ${counted(maxReplicas, 'replica')}.`
+  const target = prose`${scaleTargetRef.kind} ${code(scaleTargetRef.name)}`
+  return prose`It scales ${target} to suit its metrics, between ${minReplicas} and ${counted(maxReplicas, 'replica')}.`
 }
 
 const keysOf = ({ data, binaryData }: ConfigMap): number => Object.keys({ ...data, ...binaryData }).length
-const keepsRunning = (workload: ApiObject & Deployment): string => `It keeps ${replicasOf(workload)} running.`
+const keepsRunning = (workload: ApiObject & Deployment): Prose => prose`It keeps ${replicasOf(workload)} running.`
 
 /** A function returns undefined where the object's own status says more. */
-const purposes: Readonly<Record<TypeName, string | ((object: never) => string | undefined)>> = {
+const purposes: Readonly<Record<TypeName, string | ((object: never) => Prose | undefined)>> = {
   Pod: pod,
   'Deployment.apps': keepsRunning,
   'ReplicaSet.apps': keepsRunning,
   ReplicationController: keepsRunning,
-  'StatefulSet.apps': (set: ApiObject & Deployment) => `${keepsRunning(set)} A pod keeps its name when it is replaced.`,
-  'DaemonSet.apps': (set: ApiObject) => `It runs one pod of ${imagesOf(set)} on each eligible node.`,
-  'Job.batch': (job: ApiObject) => `It runs pods of ${imagesOf(job)} until enough of them have succeeded.`,
+  'StatefulSet.apps': (set: ApiObject & Deployment) =>
+    prose`${keepsRunning(set)} A pod keeps its name when it is replaced.`,
+  'DaemonSet.apps': (set: ApiObject) => prose`It runs one pod of ${imagesOf(set)} on each eligible node.`,
+  'Job.batch': (job: ApiObject) => prose`It runs pods of ${imagesOf(job)} until enough of them have succeeded.`,
   'CronJob.batch': (job: ApiObject & CronJob) =>
-    job.spec?.suspend ? undefined : `It creates a Job of ${imagesOf(job)} each time that its schedule is due.`,
+    job.spec?.suspend ? undefined : prose`It creates a Job of ${imagesOf(job)} each time that its schedule is due.`,
   'HorizontalPodAutoscaler.autoscaling': autoscaler,
   'PodDisruptionBudget.policy': ({ status }: PodDisruptionBudget) =>
     `It refuses an eviction that would leave fewer than ${counted(status?.desiredHealthy ?? 0, 'healthy pod')}.`,
@@ -109,7 +111,7 @@ const purposes: Readonly<Record<TypeName, string | ((object: never) => string | 
 }
 
 /** Says what an object does. Undefined for a kind whose status already says that, and for unknown kinds. */
-export function purposeOf(object: ApiObject): string | undefined {
+export function purposeOf(object: ApiObject): Prose | undefined {
   const purpose = purposes[typeOf(object)]
   return typeof purpose === 'function' ? purpose(object as never) : purpose
 }

@@ -20,10 +20,11 @@ const limit = ref(12)
 const rich = computed(() => (typeof props.value === 'object' ? props.value : undefined))
 const absence = computed(() => rich.value?.type === 'link' && absenceOf?.(rich.value.reference))
 const health = computed(() => (rich.value?.type === 'object' ? cluster.health(rich.value.object) : undefined))
+const plain = computed(() => (typeof props.value === 'object' ? '' : String(props.value ?? '')))
 </script>
 
 <template>
-  <span v-if="!rich" class="fact"><LongText :text="String(value ?? '')" /></span>
+  <span v-if="!rich" class="fact"><LongText :text="plain" /></span>
   <template v-else-if="rich.type === 'link'">
     <span v-if="absence" :class="absence">
       <span class="fact selectable">{{ rich.text ?? rich.reference.name }}</span>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import { markedParts } from '../../../main/text/marked-text.ts'
+import { markedParts, type Prose } from '../../../main/text/marked-text.ts'
 
 /** Renders a sentence, with backticked names and values as code. The slot `code` can render those. */
-defineProps<{ text: string }>()
+defineProps<{ text: Prose }>()
 </script>
 
 <template>

@@ -1,6 +1,7 @@
 import type { Component } from 'vue'
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
 import type { Match, SearchDocument } from '../../../main/explain/search/search.ts'
+import type { Prose } from '../../../main/text/marked-text.ts'
 
 export interface PaletteEntry {
   readonly id: string
@@ -11,7 +12,7 @@ export interface PaletteEntry {
   /** Terms for what it is about, where entries share a document. A wish must have one of them. */
   readonly subject?: readonly string[]
   /** A sentence under the title. Backticks mark names and values. */
-  readonly detail?: string | undefined
+  readonly detail?: Prose | undefined
   /** The command that it types or stands for. */
   readonly command?: string | undefined
   /**

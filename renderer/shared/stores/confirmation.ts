@@ -1,5 +1,6 @@
 import { shallowRef } from 'vue'
 import { trashLimits } from '../../../preload/contract/trash.ts'
+import type { Prose } from '../../../main/text/marked-text.ts'
 import { callUnasked, type call } from '../bridge/bridge.ts'
 import { undoableAction } from './undo.ts'
 
@@ -8,8 +9,8 @@ export interface Question {
   readonly title: string
   /** The label of the button that confirms. */
   readonly action: string
-  /** What will happen, and what will go. Backticks mark names. */
-  readonly text: string
+  /** What will happen, and what will go. */
+  readonly text: Prose
   /** The equivalent commands. */
   readonly commands?: readonly string[] | undefined
   /** How to get back what goes. Set for every action that destroys work. */

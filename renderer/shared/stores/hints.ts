@@ -8,12 +8,6 @@ import { useSettings } from './settings.ts'
 import { useShells } from './shells.ts'
 import { useTerminals } from './terminals.ts'
 
-/** Splits a hint's text after the words that name its line of a file. `place` is empty if there is no file to open. */
-export function splitAtPlace({ text, place }: Hint): { place: string; rest: string } {
-  const words = (place?.file && /^Line \d+ of `[^`]*`/.exec(text)?.[0]) || ''
-  return { place: words, rest: text.slice(words.length) }
-}
-
 /** The hints for mistakes in simulated terminals, as far as the setting and the current lesson allow them. */
 export const useHints = defineStore('hints', () => {
   const settings = useSettings()

@@ -5,6 +5,7 @@ import { viewOfComponent } from '../../../preload/contract/components.ts'
 import type { CommandSummary } from '../../../preload/contract/history.ts'
 import { momentAfter, type StoryMoment } from '../../../preload/contract/story-moment.ts'
 import { commandStepKey, outcomeKey, type Chapter, type StoryStep } from '../../../preload/contract/story.ts'
+import { lengthOf, type Prose } from '../../../main/text/marked-text.ts'
 import { chapterAt, viewChapter } from '../bridge/past.ts'
 import { reuseEqual } from '../bridge/reuse-equal.ts'
 import { useCommands } from './commands.ts'
@@ -19,7 +20,7 @@ import { useToasts } from './toasts.ts'
 import { call } from '../bridge/bridge.ts'
 
 /** About 240 words a minute, and a look at the picture. */
-const readingMs = (sentence: string): number => 1_200 + sentence.length * 40
+const readingMs = (sentence: Prose): number => 1_200 + lengthOf(sentence) * 40
 
 const stepsOf = (chapters: readonly Chapter[]): StoryStep[] => chapters.flatMap(({ steps }) => steps)
 
@@ -57,7 +58,7 @@ export const usePlayer = defineStore('player', () => {
   const inner = computed(() => chapter.value?.steps.find(({ key }) => key === navigation.following.step))
   const step = computed((): StoryStep | undefined => inner.value ?? chapter.value)
   /** One sentence for each stage of the open picture. */
-  const stages = shallowRef<readonly string[]>([])
+  const stages = shallowRef<readonly Prose[]>([])
   const stage = ref<number>()
   const playing = ref(false)
   /** Whether the walk goes through the pictures. A step that has no picture is shown on the map in between. */

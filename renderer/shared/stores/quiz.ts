@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia'
 import { shallowRef } from 'vue'
 import { quizRoute, type QuizOptions, type QuizState } from '../../../preload/contract/quiz.ts'
+import type { Prose } from '../../../main/text/marked-text.ts'
 import { call } from '../bridge/bridge.ts'
 import { useNavigation } from './navigation.ts'
 import { randomSeed } from './seed.ts'
@@ -43,7 +44,7 @@ export const useQuiz = defineStore('quiz', () => {
     failure,
     refresh,
     start,
-    answer: (choice: string) => attempt('The answer was not recorded', call('quiz.answer', { choice })),
+    answer: (choice: Prose) => attempt('The answer was not recorded', call('quiz.answer', { choice })),
     next: () => attempt('The next question did not open', call('quiz.next', null)),
     close: () => attempt('The round did not close', call('quiz.close', null)),
     show: (id: string) => attempt('The demonstration did not open', call('quiz.show', { id })),

@@ -7,7 +7,7 @@ import type { ObjectKey } from '../../../preload/contract/topics/records.ts'
 import { soughtAt } from '../bridge/past.ts'
 import { useLatest } from '../bridge/stream.ts'
 import { commandText } from '../../../main/explain/story/share/command-text.ts'
-import { literal } from '../../../main/text/marked-text.ts'
+import { literal, prose } from '../../../main/text/marked-text.ts'
 import { useCommands } from './commands.ts'
 import { useDiagnosisVisibility } from './diagnosis-visibility.ts'
 import { useLesson } from './lessons.ts'
@@ -40,7 +40,7 @@ export function objectOf(key: ObjectKey): FollowedObject {
 function withoutReason<T extends StoryStep>(step: T): T {
   const told = step.nearestRule ? { ...step, nearestRule: '', isDiagnosis: true } : step
   return step.isDiagnosis
-    ? { ...told, sentence: `${literal(step.title)}. ${hiddenReason}`, facts: [], deltas: [] }
+    ? { ...told, sentence: prose`${literal(step.title)}. ${hiddenReason}`, facts: [], deltas: [] }
     : told
 }
 

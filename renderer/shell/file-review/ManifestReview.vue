@@ -15,6 +15,7 @@ import { useCommands } from '../../shared/stores/commands.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { secretMask } from '../../../main/explain/objects/secret-mask.ts'
 import { maskOf } from '../../../main/explain/diagnosis/secret-masking.ts'
+import { asTextMask } from '../../../main/api/machinery/masking/text-mask.ts'
 import { useSnapshot } from '../../objects/diagnosis/use-snapshot.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import ManifestImages from './ManifestImages.vue'
@@ -59,7 +60,7 @@ const ofFile = secretMask(
 )
 const masked = computed(() => {
   const known = maskOf(snapshot)
-  return (text: string): string => known(ofFile(text))
+  return asTextMask((text) => known(ofFile(text)))
 })
 
 async function releaseExists(release: string): Promise<boolean> {

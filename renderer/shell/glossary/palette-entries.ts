@@ -1,4 +1,5 @@
 import { BookA } from '@lucide/vue'
+import { code, joined, prose } from '../../../main/text/marked-text.ts'
 import { declaredKinds } from '../../shared/api/kinds.ts'
 import type { FoundEntry, PaletteEntry } from '../../shared/design/palette-entry.ts'
 import { mentionsIn } from './find-terms.ts'
@@ -53,7 +54,10 @@ export function termEntries(
       id: `term ${title}`,
       title,
       hint: `more in “${further.title}”`,
-      detail: asked.map(({ name, meaning }) => (isPair ? `\`${name}\` ${meaning}` : meaning)).join(' '),
+      detail: joined(
+        asked.map(({ name, meaning }) => (isPair ? prose`${code(name)} ${meaning}` : meaning)),
+        ' ',
+      ),
       icon: BookA,
       // A lesson with both terms in its title says more than their meanings.
       match: { tier: isPair && onAll ? 'mostWords' : 'namePrefix', closeness: Infinity },

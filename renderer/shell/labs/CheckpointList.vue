@@ -2,6 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import type { CheckpointSummary } from '../../../preload/contract/checkpoints.ts'
 import type { LabSummary } from '../../../preload/contract/lab.ts'
+import { code, prose } from '../../../main/text/marked-text.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { saveLab } from '../files/save.ts'
@@ -48,7 +49,7 @@ async function remove(name: string): Promise<void> {
   const confirmed = await askFirst({
     title: 'Delete the checkpoint?',
     action: 'Delete',
-    text: `This deletes checkpoint \`${name}\`. The lab is not changed.`,
+    text: prose`This deletes checkpoint ${code(name)}. The lab is not changed.`,
     wayBack: waysBack.trash,
   })
   if (!confirmed) return
@@ -64,7 +65,7 @@ async function eraseIfDiskIsFull(name: string, error: Error): Promise<void> {
   const confirmed = await askFirst({
     title: 'Erase the checkpoint permanently?',
     action: 'Erase',
-    text: `The disk is full, so Recently deleted cannot keep checkpoint \`${name}\`. Erasing it frees its space.`,
+    text: prose`The disk is full, so Recently deleted cannot keep checkpoint ${code(name)}. Erasing it frees its space.`,
     wayBack: waysBack.none,
   })
   if (!confirmed) throw error

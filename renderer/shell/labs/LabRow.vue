@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { LabSummary } from '../../../preload/contract/lab.ts'
+import { code, prose } from '../../../main/text/marked-text.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import CheckpointList from './CheckpointList.vue'
 import { vFocus } from '../../shared/design/v-focus.ts'
@@ -83,7 +84,7 @@ async function remove(): Promise<void> {
   const confirmed = await askFirst({
     title: 'Delete the lab?',
     action: 'Delete',
-    text: `This deletes lab \`${name}\`: its cluster, its checkpoints and the files in its workspace.`,
+    text: prose`This deletes lab ${code(name)}: its cluster, its checkpoints and the files in its workspace.`,
     wayBack: waysBack.trash,
   })
   if (confirmed) await props.run(() => confirmed.call('lab.delete', { name }))

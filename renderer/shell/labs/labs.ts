@@ -3,6 +3,7 @@ import type { LabSummary, NewLab } from '../../../preload/contract/lab.ts'
 import { waysBack, type Question } from '../../shared/stores/confirmation.ts'
 import { overlay } from '../../shared/stores/overlay.ts'
 import { counted } from '../../../main/text/number.ts'
+import { code, prose } from '../../../main/text/marked-text.ts'
 
 /** The template that the dialog's form starts with; undefined shows the list. */
 export const creating = ref<NewLab['template']>()
@@ -23,7 +24,7 @@ export function showRecentlyDeleted(): void {
 export const restoreQuestion = (checkpoint: string): Question => ({
   title: 'Restore the checkpoint?',
   action: 'Restore',
-  text: `The lab restarts with the cluster and workspace of \`${checkpoint}\`. That replaces its present state.`,
+  text: prose`The lab restarts with the cluster and workspace of ${code(checkpoint)}. That replaces its present state.`,
   wayBack: waysBack.state,
 })
 

@@ -1,4 +1,5 @@
 import { hasUnsavedWork } from '../../../preload/contract/lessons.ts'
+import { prose } from '../../../main/text/marked-text.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { hostHas } from '../../shared/bridge/host.ts'
 import { useLab } from '../../shared/stores/lab.ts'
@@ -9,7 +10,7 @@ import { useLesson } from '../../shared/stores/lessons.ts'
 function askWithLesson(question: Question): Promise<Confirmed | undefined> {
   if (!hasUnsavedWork(useLesson().state)) return askFirst(question)
   const lesson = 'The open lesson is not saved, so its cluster is also deleted, and cannot be brought back.'
-  return askFirst({ ...question, text: `${question.text} ${lesson}` })
+  return askFirst({ ...question, text: prose`${question.text} ${lesson}` })
 }
 
 /** Asks before another lab opens, if that discards the user's lab. Undefined if the user cancels. */

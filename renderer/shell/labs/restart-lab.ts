@@ -1,3 +1,4 @@
+import { code, prose } from '../../../main/text/marked-text.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { hostHas } from '../../shared/bridge/host.ts'
 import { askFirst, waysBack, type Question } from '../../shared/stores/confirmation.ts'
@@ -24,7 +25,7 @@ export function resetQuestion(): Question {
   return {
     title: 'Reset the lab?',
     action: 'Reset',
-    text: `This erases the cluster of \`${state?.name}\`, with all objects, node files and certificates. ${kept}`,
+    text: prose`This erases the cluster of ${code(state?.name)}, with all objects, node files and certificates. ${kept}`,
     wayBack: state?.ephemeral ? waysBack.none : waysBack.trash,
   }
 }

@@ -11,13 +11,13 @@ import { useNextEvent } from '../../shared/stores/next-event.ts'
 import { troubleOfStory, useNotice } from '../../shared/stores/notices.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
-import { unmarked } from '../../../main/text/marked-text.ts'
+import { lengthOf, prose, unmarked } from '../../../main/text/marked-text.ts'
 import CauseText from '../../shared/design/CauseText.vue'
 import ChapterTrack from './ChapterTrack.vue'
 import { lineResults, placeInLine } from './line-words.ts'
 import SubjectMenu from './SubjectMenu.vue'
-import { useWholeSentences } from '../../../main/text/sentences.ts'
 import { sentencesOf } from '../../../main/text/sentences.ts'
+import { useWholeSentences } from './whole-sentences.ts'
 
 /** A story's outcome, in up to two lines. While the story is open outside the panel, it has the chapter and the controls. */
 const countdowns = useCountdowns()
@@ -42,7 +42,8 @@ const outcomeText = computed(() => {
   const results = isChosen || next.value || story.value.outcome.problem ? undefined : lineResults(lineParts)
   const told = { ...story.value, outcome: shortened(story.value.outcome) }
   return (
-    results ?? placeInLine(lineParts, offered.command?.id) + captionText(told, next.value, countdowns.remainingText)
+    results ??
+    prose`${placeInLine(lineParts, offered.command?.id)}${captionText(told, next.value, countdowns.remainingText)}`
   )
 })
 const mark = computed(() => {
@@ -69,7 +70,8 @@ const charactersPerLine = 92
 /** Of the longest text, so that the map and the controls stay in place from one chapter to the next. */
 const lines = computed(() =>
   Math.ceil(
-    Math.max(outcomeText.value.length, ...player.walked.map(({ sentence }) => sentence.length)) / charactersPerLine,
+    Math.max(lengthOf(outcomeText.value), ...player.walked.map(({ sentence }) => lengthOf(sentence))) /
+      charactersPerLine,
   ),
 )
 const picture = computed(() => subject.isOnMap && player.step?.component)
@@ -99,7 +101,7 @@ const picture = computed(() => subject.isOnMap && player.step?.component)
     <p
       ref="paragraph"
       class="selectable"
-      :class="{ brief: !subject.isOnMap, long: text.length > 170 }"
+      :class="{ brief: !subject.isOnMap, long: lengthOf(text) > 170 }"
       :role="hasBegun && !(isOutcome && next) ? 'status' : undefined"
       :aria-label="hasBegun && !(isOutcome && next) ? 'Current chapter' : undefined"
       :title="unmarked(text)"
@@ -109,7 +111,7 @@ const picture = computed(() => subject.isOnMap && player.step?.component)
         v-for="(sentence, index) in sentencesOf(text)"
         v-else
         :key="index"
-        :text="index > 0 ? ` ${sentence}` : sentence"
+        :text="index > 0 ? prose` ${sentence}` : sentence"
       />
     </p>
     <ChapterTrack v-if="story && !isEmpty" />

@@ -1,4 +1,5 @@
 import { hasFailed, type LinePart } from '../../../main/explain/story/share/typed-line.ts'
+import { joined, prose, type Prose } from '../../../main/text/marked-text.ts'
 
 /** Says which command of a line the caption tells of, and whether another one failed. It is empty for a line that is done. */
 export function placeInLine(parts: readonly LinePart[], id: string | undefined): string {
@@ -10,8 +11,13 @@ export function placeInLine(parts: readonly LinePart[], id: string | undefined):
 }
 
 /** Lists the results of a line that is done, if it has several. */
-export function lineResults(parts: readonly LinePart[]): string | undefined {
+export function lineResults(parts: readonly LinePart[]): Prose | undefined {
   const titles = new Set(parts.flatMap(({ title }) => title ?? []))
   const isDone = parts.every(({ state }) => state === 'done')
-  return isDone && titles.size > 1 ? [...titles].map((title) => `${title}.`).join(' ') : undefined
+  return isDone && titles.size > 1
+    ? joined(
+        [...titles].map((title) => prose`${title}.`),
+        ' ',
+      )
+    : undefined
 }

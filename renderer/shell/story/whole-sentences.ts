@@ -1,11 +1,12 @@
 import { watch } from 'vue'
+import type { Prose } from '../../../main/text/marked-text.ts'
 import { onResize } from '../../shared/design/on-resize.ts'
 
 /**
  * Hides a paragraph's last children while it overflows, so that no sentence but the first is ever cut. Before that, it
  * marks the paragraph's parent with `data-crowded`, so that the parent's styles can make room.
  */
-export function useWholeSentences(paragraph: () => HTMLElement | null, text: () => string): void {
+export function useWholeSentences(paragraph: () => HTMLElement | null, text: () => Prose): void {
   const fit = (): void => {
     const element = paragraph()
     if (!element) return

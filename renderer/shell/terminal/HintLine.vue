@@ -1,9 +1,10 @@
 <script setup lang="ts">
 import { X } from '@lucide/vue'
+import type { Prose } from '../../../main/text/marked-text.ts'
 import CauseText from '../../shared/design/CauseText.vue'
 
 /** One of Orrery's own lines under the terminal: a mark, a sentence and an action. `link` begins the sentence. */
-defineProps<{ text: string; link?: string }>()
+defineProps<{ text: Prose; link?: Prose }>()
 defineEmits<{ dismiss: []; follow: [] }>()
 </script>
 

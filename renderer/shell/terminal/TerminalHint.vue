@@ -1,11 +1,12 @@
 <script setup lang="ts">
 import { Lightbulb } from '@lucide/vue'
 import { computed, defineAsyncComponent, ref, watch } from 'vue'
+import { prose, withFullStop } from '../../../main/text/marked-text.ts'
 import { call } from '../../shared/bridge/bridge.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
 import { commandKeyText } from '../../shared/design/keys.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
-import { splitAtPlace, useHints } from '../../shared/stores/hints.ts'
+import { useHints } from '../../shared/stores/hints.ts'
 import { troubleOfHint, useNotice } from '../../shared/stores/notices.ts'
 import { useOpenedFiles } from '../../objects/editor/opened-files.ts'
 import HintLine from './HintLine.vue'
@@ -24,7 +25,11 @@ const ConsequenceLine = defineAsyncComponent(() => import('./ConsequenceLine.vue
 const openKindConfig = (text: string): void =>
   void call('files.openText', { text, name: 'kind create cluster' }).catch(reportFailure('Nothing was opened'))
 
-const parts = computed(() => hints.current && splitAtPlace(hints.current))
+/** The name of a line in a file is a link to it. */
+const parts = computed(() => {
+  const { text = '', place } = hints.current ?? {}
+  return place?.file ? { link: place.name, rest: prose`: ${withFullStop(place.mistake)}` } : { rest: text }
+})
 function openPlace(): void {
   const place = hints.current?.place
   if (place?.file) useOpenedFiles().open(place.file, place.line)
@@ -46,8 +51,8 @@ watch(
     <HintLine
       v-if="hints.current && (!isRepeat || hints.current.correction)"
       :key="hints.current.id"
-      :text="isRepeat ? '' : parts!.rest"
-      :link="parts!.place"
+      :text="isRepeat ? '' : parts.rest"
+      :link="parts.link"
       @follow="openPlace"
       @dismiss="hints.dismiss()"
     >

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { FilePen } from '@lucide/vue'
 import { computed, ref, watch } from 'vue'
-import { code } from '../../../main/text/marked-text.ts'
+import { code, prose } from '../../../main/text/marked-text.ts'
 import { drafts, type Draft } from '../../objects/editor/drafts.ts'
 import { useFileContents } from '../../objects/editor/file-contents.ts'
 import { fileName, fileOf } from '../../objects/editor/file-source.ts'
@@ -45,7 +45,9 @@ function save(draft: Draft): void {
 <template>
   <HintLine
     v-if="unsaved && !isDismissed"
-    :text="`${code(fileName(fileOf(unsaved)!))} has unsaved changes in the editor. Commands read the file without them.`"
+    :text="
+      prose`${code(fileName(fileOf(unsaved)!))} has unsaved changes in the editor. Commands read the file without them.`
+    "
     @dismiss="isDismissed = true"
   >
     <template #mark><FilePen :size="14" /></template>

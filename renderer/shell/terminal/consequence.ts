@@ -1,7 +1,7 @@
 import type { ObjectWrite } from '../../../preload/contract/evidence.ts'
 import type { CommandSummary } from '../../../preload/contract/history.ts'
 import type { Problem } from '../../../main/explain/diagnosis/problems.ts'
-import { code, firstSentence } from '../../../main/text/marked-text.ts'
+import { code, firstSentence, prose, type Prose } from '../../../main/text/marked-text.ts'
 
 /** When the user made the change that a finding blames, or else last wrote the object to edit. */
 function changedAt({ diagnosis, culprit: blamed }: Problem, writes: () => readonly ObjectWrite[]): number | undefined {
@@ -34,6 +34,6 @@ export function consequenceOf(
 }
 
 /** One line on a problem that a command has led to. */
-export function consequenceText({ title }: CommandSummary, { diagnosis: { cause, remedy } }: Problem): string {
-  return `${code(title)} led to a problem. ${firstSentence(cause)}${remedy ? ` ${remedy.offer}` : ''}`
+export function consequenceText({ title }: CommandSummary, { diagnosis: { cause, remedy } }: Problem): Prose {
+  return prose`${code(title)} led to a problem. ${firstSentence(cause)}${remedy ? prose` ${remedy.offer}` : ''}`
 }

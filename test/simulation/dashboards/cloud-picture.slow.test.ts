@@ -28,7 +28,7 @@ test('a call that fails and is retried stays one action of its command, with its
   expect(told('PutLoadBalancer failed', duringOutage)).toMatch(/^The call failed.*unavailable/)
   const { out: address } = await runOnMachine(lab, 'kubectl get service shop -o jsonpath={..ip}', 'controlplane')
   expect(told('Load balancer ensured')).toBe(
-    `A retry succeeded. The load balancer has the external IP ${address} and 1 target node.`,
+    `A retry succeeded. The load balancer has the external IP \`${address}\` and 1 target node.`,
   )
   expect(recordsOf(lab, 'cloud-call', { subject: { type: 'object', key: 'Service/default/shop' } }).total).toBe(1)
 })

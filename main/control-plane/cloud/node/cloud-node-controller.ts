@@ -48,16 +48,16 @@ export function cloudNodeController(cloud: Cloud, track: TrackAction = untracked
                 kind: 'node',
                 key: name,
                 operation: 'DescribeInstances',
-                reason: `Node ${name} registered without a zone`,
+                reason: prose`Node ${code(name)} registered without a zone`,
               },
               lookup,
               (found) =>
                 found
                   ? {
-                      result: `Its instance was in ${found.zone}`,
+                      result: prose`its instance was in ${code(found.zone)}`,
                       resource: { name: found.id, detail: `zone ${found.zone}` },
                     }
-                  : { result: 'It had no instance' },
+                  : { result: 'it had no instance' },
             )
           : lookup)
         if (!instance) {

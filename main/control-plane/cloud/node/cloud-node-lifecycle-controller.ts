@@ -37,9 +37,9 @@ export function cloudNodeLifecycleController(cloud: Cloud, track: TrackAction = 
           because(name, 'Node', () => prose`node ${code(name)} is Ready again`)
           if (hasShutdownTaint(node))
             await track(
-              { kind: 'node', key: name, operation: 'PATCH node', reason: `Node ${name} was Ready again` },
+              { kind: 'node', key: name, operation: 'PATCH node', reason: prose`Node ${code(name)} was Ready again` },
               setTaint(node, false),
-              () => ({ result: 'Its shutdown taint was removed' }),
+              () => ({ result: 'its shutdown taint was removed' }),
             )
           return undefined
         }
@@ -64,9 +64,14 @@ export function cloudNodeLifecycleController(cloud: Cloud, track: TrackAction = 
             node.metadata.uid === undefined ? {} : { preconditions: { uid: node.metadata.uid } },
           )
           await track(
-            { kind: 'node', key: name, operation: 'DELETE node', reason: `The instance of ${name} no longer existed` },
+            {
+              kind: 'node',
+              key: name,
+              operation: 'DELETE node',
+              reason: prose`The instance of ${code(name)} no longer existed`,
+            },
             deletion,
-            () => ({ result: 'The Node was deleted too' }),
+            () => ({ result: 'the Node was deleted too' }),
           ).catch((error: unknown) => {
             if (!isNotFound(error)) throw error
           })
@@ -74,9 +79,14 @@ export function cloudNodeLifecycleController(cloud: Cloud, track: TrackAction = 
         }
         if (instance.state === 'stopped' && !hasShutdownTaint(node))
           await track(
-            { kind: 'node', key: name, operation: 'PATCH node', reason: `The instance of ${name} was stopped` },
+            {
+              kind: 'node',
+              key: name,
+              operation: 'PATCH node',
+              reason: prose`The instance of ${code(name)} was stopped`,
+            },
             setTaint(node, true),
-            () => ({ result: 'The Node got the shutdown taint' }),
+            () => ({ result: 'the Node got the shutdown taint' }),
           )
         return { requeueAfterMs: monitorPeriodMs }
       }

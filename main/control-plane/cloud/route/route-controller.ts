@@ -54,11 +54,11 @@ export function routeController(
                 key: route.destination,
                 node: route.target,
                 operation: 'PutRoute',
-                reason: `The pod range of ${route.target} had no route`,
+                reason: prose`The pod range of ${code(route.target)} had no route`,
               },
               cloud.putRoute(route),
               () => ({
-                result: `The provider routed ${route.destination} to ${route.target}`,
+                result: prose`the provider routed ${code(route.destination)} to ${code(route.target)}`,
                 resource: { name: route.destination, detail: `to ${route.target}` },
               }),
             )
@@ -77,10 +77,10 @@ export function routeController(
               key: route.destination,
               node: route.target,
               operation: 'DeleteRoute',
-              reason: `No Node had the pod range ${route.destination} any more`,
+              reason: prose`No Node had the pod range ${code(route.destination)} any more`,
             },
             cloud.deleteRoute(route.name),
-            () => ({ result: `The route to ${route.target} was deleted` }),
+            () => ({ result: prose`the route to ${code(route.target)} was deleted` }),
           )
         for (const node of nodes.list()) {
           if (rangesOf(node).length > 0) await updateNetworkingCondition(node, !failed.has(node.metadata.name))

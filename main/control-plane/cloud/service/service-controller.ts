@@ -14,6 +14,7 @@ import { serviceKind } from '../../../api/kinds/core/service/service.ts'
 import { semanticEqual } from '../../../api/machinery/equality.ts'
 import { hasFinalizer, isBeingDeleted, keyOf, splitKey } from '../../../api/machinery/object.ts'
 import { isNotFound } from '../../../api/machinery/status-error.ts'
+import { code, prose, type Prose } from '../../../text/marked-text.ts'
 import { untracked, type TrackAction } from '../action-log.ts'
 import type { LoadBalancer, LoadBalancerRequest } from '../cloud-api.ts'
 import type { Cloud } from '../cloud-client.ts'
@@ -138,10 +139,10 @@ class ServiceController {
               kind: 'service',
               key,
               operation: 'DeleteLoadBalancer',
-              reason: `Service ${name} ${isBeingDeleted(service) ? 'was deleted' : 'was no longer of type LoadBalancer'}`,
+              reason: prose`Service ${code(name)} ${isBeingDeleted(service) ? 'was deleted' : 'was no longer of type LoadBalancer'}`,
             },
             this.#cloud.deleteLoadBalancer(balancer),
-            () => ({ result: 'Its load balancer was deleted' }),
+            () => ({ result: 'its load balancer was deleted' }),
           ),
         )
       }
@@ -197,12 +198,14 @@ class ServiceController {
     )
     if (request.targets.length === 0)
       events.event(service, 'Warning', 'UnAvailableLoadBalancer', 'There are no available nodes for LoadBalancer')
+    const isUpdate = this.#applied.has(key)
     const { address } = await wrapError(
       'failed to ensure load balancer',
       this.#put(
         service,
         request,
-        `Service ${name} ${this.#applied.has(key) ? 'changed' : 'asked for a load balancer'}`,
+        prose`Service ${code(name)} ${isUpdate ? 'changed' : 'asked for a load balancer'}`,
+        isUpdate,
       ),
     )
     const ingress = ingressOf(address)
@@ -229,7 +232,7 @@ class ServiceController {
     const { events } = this.#context
     const request = requestFor(service, this.#nodes.list())
     try {
-      await this.#put(service, request, `The nodes behind Service ${service.metadata.name} changed`)
+      await this.#put(service, request, prose`The nodes behind Service ${code(service.metadata.name)} changed`, true)
     } catch (error) {
       this.#hosts.add(key)
       events.event(
@@ -245,12 +248,12 @@ class ServiceController {
     else events.event(service, 'Normal', 'UpdatedLoadBalancer', 'Updated load balancer with new hosts')
   }
 
-  #put(service: Service, request: LoadBalancerRequest, reason: string): Promise<LoadBalancer> {
+  #put(service: Service, request: LoadBalancerRequest, reason: Prose, isUpdate: boolean): Promise<LoadBalancer> {
     return this.#track(
-      { kind: 'service', key: keyOf(service), operation: 'PutLoadBalancer', reason },
+      { kind: 'service', key: keyOf(service), operation: 'PutLoadBalancer', reason, isUpdate },
       this.#cloud.putLoadBalancer(loadBalancerNameOf(service), request),
       ({ address }) => ({
-        result: `The load balancer has the external IP ${address} and ${counted(request.targets.length, 'target node')}${request.sourceRanges.length > 0 ? `, and admits only ${proseList(request.sourceRanges)}` : ''}`,
+        result: prose`the load balancer has the external IP ${code(address)} and ${counted(request.targets.length, 'target node')}${request.sourceRanges.length > 0 ? `, and admits only ${proseList(request.sourceRanges)}` : ''}`,
         resource: { name: address, detail: 'load balancer' },
       }),
     )

@@ -114,8 +114,8 @@ export function atLine(
   { line, text }: LineAdvice,
   topic: Advice['topic'] = 'syntax',
 ): Advice {
-  const place = { path, line: offset + line + 1 }
-  return { topic, text: prose`Line ${place.line} of ${path === '-' ? 'the manifest' : code(path)}: ${text}`, place }
+  const name = prose`Line ${offset + line + 1} of ${path === '-' ? 'the manifest' : code(path)}`
+  return { topic, text: prose`${name}: ${text}`, place: { path, line: offset + line + 1, name, mistake: text } }
 }
 
 /** Points at a field of the manifest, or at where it is missing. */

@@ -14,21 +14,22 @@ const isRootAuthority = (object: ApiObject): boolean =>
 const signerOf = (object: ApiObject): string =>
   isSigningRequest(object) ? (object as CertificateSigningRequest).spec.signerName : ''
 
+/** Its text is a clause. */
 function breakageOf(object: ApiObject, { certificate, key }: FoundCertificate, users: readonly ApiObject[]): Effect {
   const label = 'What stops'
-  if (isRootAuthority(object)) return { label, text: 'Pods can no longer verify the API server.' }
+  if (isRootAuthority(object)) return { label, text: 'pods can no longer verify the API server' }
   if (signerOf(object).includes('apiserver-client'))
-    return { label, text: 'The API server answers its holder with 401.' }
+    return { label, text: 'the API server answers its holder with 401' }
   if (signerOf(object).endsWith('kubelet-serving'))
-    return { label, text: 'Clients that verify the kubelet, such as metrics-server, reject it.' }
+    return { label, text: 'clients that verify the kubelet, such as metrics-server, reject it' }
   const proxies = users.filter(({ kind }) => kind === 'Ingress' || kind === 'Gateway')
   if (key === 'tls.crt' && proxies.length > 0)
-    return { label, text: `HTTPS clients of ${titlesOf(proxies)} reject the connection.`, objects: proxies }
+    return { label, text: `HTTPS clients of ${titlesOf(proxies)} reject the connection`, objects: proxies }
   const pods = users.filter(({ kind }) => kind === 'Pod')
   const text =
     certificate?.isAuthority && key !== 'tls.crt'
-      ? 'The certificates that it signed are no longer trusted through it.'
-      : 'Peers that verify it reject new TLS connections.'
+      ? 'the certificates that it signed are no longer trusted through it'
+      : 'peers that verify it reject new TLS connections'
   return { label, text, objects: pods }
 }
 
@@ -84,7 +85,7 @@ export function expiryOf(
     verdict: sentences(
       `${which} ${isExpired ? 'expired' : 'expires'} ${instantText(notAfter, now)}.`,
       now < notBefore && `It becomes valid only ${instantText(notBefore, now)}.`,
-      `${isExpired ? 'Now' : 'Then'} ${breakage.text.replace(/^[A-Z](?=[a-z])/, (letter) => letter.toLowerCase())}`,
+      `${isExpired ? 'Now' : 'Then'} ${breakage.text}.`,
       renewal.text,
     ),
     mark: isExpired || now < notBefore ? 'failed' : undefined,

@@ -3,7 +3,6 @@ import { covers } from '../../../../main/api/kinds/policy/eviction-budget.ts'
 import { drainFlags } from '../../../../main/api/machinery/drain-filters.ts'
 import { rejectedNodes } from '../../../../main/api/machinery/node-fit.ts'
 import { isPodActive, isPodReady, isPodTerminal } from '../../../../main/api/machinery/pod.ts'
-import { lowerFirst } from '../../../../preload/contract/letter-case.ts'
 import type { PodTrial } from '../../../../preload/contract/topics/scheduler.ts'
 import { listText } from '../../../dashboards/picture/words.ts'
 import { nameKey, referenceTo, type ApiObject } from '../../../../main/explain/objects/object.ts'
@@ -212,7 +211,7 @@ function placedStep({ spec }: Pod, trial: PodTrial | undefined): Step {
     trial.nodes.filter(({ node }) => node !== spec?.nodeName),
     trial.requests,
   )
-  const why = nearest ? ` (${nearest.node}: ${lowerFirst(failureText(nearest, trial.requests))})` : ''
+  const why = nearest ? ` (${nearest.node}: ${failureText(nearest, trial.requests)})` : ''
   const preempts = (spec?.priority ?? 0) > 0 ? ', unless it can preempt' : ''
   return {
     fate: 'homeless',

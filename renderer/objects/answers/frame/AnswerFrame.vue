@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import type { HealthMark } from '../../../../main/api/kinds/kind.ts'
 import { findingId } from '../../../../main/explain/diagnosis/brief.ts'
 import type { Diagnosis } from '../../../../main/explain/diagnosis/diagnosis.ts'
+import { prose } from '../../../../main/text/marked-text.ts'
 import '../../../dashboards/picture/picture.css'
 import EmptyState from '../../../shared/design/EmptyState.vue'
 import StateMark from '../../../shared/design/StateMark.vue'
@@ -34,7 +35,7 @@ useNotice('inspector', () => (props.finding && !props.loading ? [{ findingId: fi
         <p class="verdict selectable">
           <StateMark v-if="caption.mark" :mark="caption.mark" /><CauseText
             v-if="caption.finding"
-            :text="`${caption.finding.cause} `"
+            :text="prose`${caption.finding.cause} `"
           />{{ caption.text }}
         </p>
         <PartialNotice :gaps="gaps ?? []" />

@@ -2,12 +2,12 @@ import type { Pod } from '../../../../main/api/generated/types.ts'
 import { choiceReason, victimsText } from '../../../../main/api/machinery/decision-reason.ts'
 import { blockingInit, isMirrorPod, schedulingFailure } from '../../../../main/api/machinery/pod.ts'
 import { filterResults } from '../../../../main/api/machinery/scheduler-message.ts'
-import { lowerFirst } from '../../../../preload/contract/letter-case.ts'
 import type { Decision, PodTrial } from '../../../../preload/contract/topics/scheduler.ts'
 import { outcomeText } from '../../../dashboards/scheduler/scheduler-views.ts'
 import type { Diagnosis } from '../../../../main/explain/diagnosis/diagnosis.ts'
 import { valueAt } from '../../../../main/explain/objects/field-path.ts'
 import { clockText } from '../../../../main/text/time.ts'
+import { unmarked } from '../../../../main/text/marked-text.ts'
 import { failureText, nodeCandidates, pastCandidates, recordedResults } from '../../candidates/pod-nodes.ts'
 import type { Selection } from '../../candidates/selection.ts'
 
@@ -123,7 +123,9 @@ export function whyThisNode(pod: Pod, { decision, trial, preemption }: Evidence)
 }
 
 function preemptionText(decision: Decision | undefined): string {
-  return decision ? ` To make room on ${decision.nominatedNode}, it preempted ${victimsText(decision)}.` : ''
+  return decision
+    ? ` To make room on ${decision.nominatedNode}, it preempted ${unmarked(victimsText(decision) ?? '')}.`
+    : ''
 }
 
 function unlistedText({ nodeCount, scored, rejected }: Decision): string {
@@ -132,8 +134,7 @@ function unlistedText({ nodeCount, scored, rejected }: Decision): string {
 }
 
 function presentText(trial: PodTrial, own: PodTrial['nodes'][number]): string {
-  if (own.score === undefined)
-    return ` The filters would reject that node now: ${lowerFirst(failureText(own, trial.requests))}.`
+  if (own.score === undefined) return ` The filters would reject that node now: ${failureText(own, trial.requests)}.`
   const isBest = trial.nodes.every(({ score = 0 }) => score <= (own.score ?? 0))
   return isBest ? ' No node would score higher now.' : ` The scheduler would now choose ${trial.node}.`
 }

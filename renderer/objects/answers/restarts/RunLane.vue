@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import StateMark from '../../../shared/design/StateMark.vue'
 import { counted } from '../../../../main/text/number.ts'
 import { ageText, clockText } from '../../../../main/text/time.ts'
-import type { ContainerRuns } from './runs.ts'
+import { isKill, type ContainerRuns } from './runs.ts'
 
 /** One container's runs, probe failures, exits and waits between the instants `from` and `to`. */
 const props = defineProps<{ lane: ContainerRuns; from: number; to: number; now: number }>()
@@ -43,12 +43,12 @@ const waits = computed(() =>
         :title="`Back-off: ${ageText(end - start)}`"
         ><span>{{ ageText(end - start) }}</span></span
       >
-      <template v-for="({ start, end, exit, cause }, index) in runs" :key="index">
+      <template v-for="({ start, end, exit, cause, ending }, index) in runs" :key="index">
         <span class="run" :style="span(start, end ?? now)" :title="`Started at ${clockText(start)}, and ${cause}`" />
         <StateMark
           v-if="end"
           class="exit"
-          :mark="exit?.exitCode || cause.includes('killed') ? 'failed' : 'completed'"
+          :mark="exit?.exitCode || isKill(ending) ? 'failed' : 'completed'"
           :size="11"
           :style="{ left: `${share(end)}%` }"
         />

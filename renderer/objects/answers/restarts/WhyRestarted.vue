@@ -52,17 +52,17 @@ const listed = useFinding(() => props.object)
 const finding = computed(() => restartFinding(listed.value, pod.value))
 const verdict = computed(() => {
   if (!latest.value) return "The pod's status no longer records how its containers ended."
-  const { lane, cause, exit, end } = latest.value
+  const { lane, cause, ending, exit, end } = latest.value
   const ago = `${ageText(Math.max(0, time.now - end))} ago`
   if (finding.value)
     return `Container ${lane.container.name} last ended ${ago}. ${nextStartText(pod.value, lane, time.now)}`
   const policy =
-    exit?.exitCode === 0 && cause.startsWith('exited') && !whyFinal(pod.value, lane.container, 0)
+    exit?.exitCode === 0 && ending === 'exited' && !whyFinal(pod.value, lane.container, 0)
       ? 'Its restart policy restarts it even after success.'
       : ''
   // Events are rate-limited, so the one for the last kill may be missing.
   const doubt =
-    state.value !== 'live' && lane.killedBy && cause.startsWith('exited')
+    state.value !== 'live' && lane.killedBy && ending === 'exited'
       ? `A failed ${lane.killedBy} probe ended an earlier run, and may have ended this one.`
       : ''
   const own = interior.value?.containers.find(({ name }) => name === lane.container.name)
@@ -122,11 +122,13 @@ const command = computed(() => {
       </div>
       <FirstFew v-slot="{ shown }" :items="exits" :count="4">
         <ul class="stack selectable" aria-label="Exits">
-          <li v-for="({ lane, start, end, exit, cause, detail }, index) in shown" :key="index">
+          <li v-for="({ lane, start, end, exit, cause, ending, detail }, index) in shown" :key="index">
             <span class="fact third">{{ clockText(end) }}</span>
             <p>
               After {{ ageText(end - start) }}, <span class="fact">{{ lane.container.name }}</span> {{ cause }}.
-              <span v-if="!cause.includes('with code')" class="third">Exit code {{ exit?.exitCode }}.</span>
+              <span v-if="ending !== 'exited' && ending !== 'stopped'" class="third"
+                >Exit code {{ exit?.exitCode }}.</span
+              >
             </p>
             <p v-if="detail && detail !== shown[index - 1]?.detail" class="fact second detail">{{ detail }}</p>
           </li>

@@ -130,3 +130,7 @@ function containerRuns(
     },
   }
 }
+
+/** The kubelet ended the run because a probe or a hook failed, whatever its exit code. */
+export const isKill = (ending: RunEnd | undefined): boolean =>
+  ending === 'liveness' || ending === 'startup' || ending === 'post-start'

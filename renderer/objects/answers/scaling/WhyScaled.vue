@@ -8,6 +8,7 @@ import { groupOf, referenceTo, type ApiObject } from '../../../../main/explain/o
 import ObjectLink from '../../../shared/components/ObjectLink.vue'
 import { counted } from '../../../../main/text/number.ts'
 import { clockText } from '../../../../main/text/time.ts'
+import { unmarked } from '../../../../main/text/marked-text.ts'
 import { useLab } from '../../../shared/stores/lab.ts'
 import { useLeader } from '../../../shared/stores/leader.ts'
 import { useTime } from '../../../shared/stores/time.ts'
@@ -90,7 +91,7 @@ const verdict = computed(() =>
     decided.value,
     target.value === null && 'Its target does not exist.',
     shortfall.value && `${shortfall.value.text}.`,
-    cause.value?.cause.replaceAll('`', ''),
+    cause.value && unmarked(cause.value.cause),
   ),
 )
 const behind = computed(() =>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ChevronDown, ChevronUp, Triangle } from '@lucide/vue'
+import { unmarked } from '../../../../main/text/marked-text.ts'
 import BreakableText from '../../../shared/design/BreakableText.vue'
 import CauseText from '../../../shared/design/CauseText.vue'
 import { commandKeyText } from '../../../shared/design/keys.ts'
@@ -13,7 +14,7 @@ defineEmits<{ show: []; step: [step: 1 | -1]; fix: [mark: Mark] }>()
 
 <template>
   <section class="note" aria-label="Mistakes">
-    <div :key="mark.text" class="words" tabindex="0" role="group" aria-label="Explanation">
+    <div :key="unmarked(mark.text)" class="words" tabindex="0" role="group" aria-label="Explanation">
       <p class="selectable">
         <button
           class="place"

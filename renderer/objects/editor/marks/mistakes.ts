@@ -1,5 +1,6 @@
 import { StateEffect, StateField, Transaction, type EditorState } from '@codemirror/state'
 import type { ManifestFix, ManifestMistake, TextRange } from '../../../../preload/contract/manifest-check.ts'
+import type { Prose } from '../../../../main/text/marked-text.ts'
 
 /** A mistake whose offsets follow the editor's text. */
 export interface Mark extends ManifestMistake {
@@ -38,8 +39,8 @@ export const marksField = StateField.define<Marks>({
 })
 
 /** Tells apart the mistakes that stand at one place, by the sentence of the one that the user went to. */
-export const choose = StateEffect.define<string>()
-export const chosenField = StateField.define<string | undefined>({
+export const choose = StateEffect.define<Prose>()
+export const chosenField = StateField.define<Prose | undefined>({
   create: () => undefined,
   update: (chosen, { effects }) => effects.find((effect) => effect.is(choose))?.value ?? chosen,
 })

@@ -10,6 +10,7 @@ import { phrased } from '../../../shared/search/phrasings.ts'
 import { bestFirst, type Search, type SearchDocument } from '../../../../main/explain/search/search.ts'
 import { isKindTerm, termsOf } from '../../../../main/explain/search/terms.ts'
 import { nameTerm } from '../../../../main/explain/search/wish.ts'
+import { unmarked } from '../../../../main/text/marked-text.ts'
 import { useCluster } from '../../../shared/stores/cluster.ts'
 import { useDiagnosisVisibility } from '../../../shared/stores/diagnosis-visibility.ts'
 import { useNavigation } from '../../../shared/stores/navigation.ts'
@@ -78,7 +79,13 @@ const showProblems = (): void => useNavigation().go('problems')
 function caseEntry(search: Search, index: ObjectIndex, { finding, objects: [origin] }: Case): PaletteEntry {
   const common = { detail: finding.cause, mark: finding.warning ? 'pending' : 'failed' } as const
   if (origin) return { ...common, ...opening(search, index, origin), title: titleOf(origin), hint: finding.reason }
-  return { ...common, id: `problem ${finding.cause}`, title: finding.reason, hint: 'problem', run: showProblems }
+  return {
+    ...common,
+    id: `problem ${unmarked(finding.cause)}`,
+    title: finding.reason,
+    hint: 'problem',
+    run: showProblems,
+  }
 }
 
 function entriesFor(

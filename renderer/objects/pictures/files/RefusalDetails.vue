@@ -18,6 +18,7 @@ import FixCommands from '../../diagnosis/FixCommands.vue'
 import { useSnapshot } from '../../diagnosis/use-snapshot.ts'
 import type { ContainerView } from '../pod/containers.ts'
 import { refusalKey } from '../../../../main/explain/objects/disagreement.ts'
+import { prose } from '../../../../main/text/marked-text.ts'
 
 const props = defineProps<{ pod: Pod; container: ContainerView; refusal: RecordedRefusal }>()
 defineEmits<{ showField: [reference: ObjectReference, field: string | undefined] }>()
@@ -44,7 +45,7 @@ const culprit = computed(() => {
 const origins = { command: '', probe: ' in a probe or hook', session: ' in kubectl exec' }
 const sentence = computed(() => {
   const { program, endedRun } = props.refusal
-  return `${program} ${verdict.value.what}${endedRun ? ', and the run ended' : ''}. ${verdict.value.why}`
+  return prose`${program} ${verdict.value.what}${endedRun ? ', and the run ended' : ''}. ${verdict.value.why}`
 })
 </script>
 
@@ -62,7 +63,7 @@ const sentence = computed(() => {
   </p>
   <FindingFix v-if="finding" :finding="finding" />
   <template v-else>
-    <p><CauseText :text="`${verdict.advice.purpose}:`" /></p>
+    <p><CauseText :text="prose`${verdict.advice.purpose}:`" /></p>
     <FixCommands :commands="verdict.advice.commands" />
   </template>
 </template>

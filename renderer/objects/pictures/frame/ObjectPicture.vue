@@ -11,6 +11,7 @@ import { findingId } from '../../../../main/explain/diagnosis/brief.ts'
 import type { Diagnosis } from '../../../../main/explain/diagnosis/diagnosis.ts'
 import { fieldAt, parsePath } from '../../../../main/explain/objects/field-path.ts'
 import type { ApiObject } from '../../../../main/explain/objects/object.ts'
+import { prose } from '../../../../main/text/marked-text.ts'
 import StateMark from '../../../shared/design/StateMark.vue'
 import { useDiagnosisVisibility } from '../../../shared/stores/diagnosis-visibility.ts'
 import { useNotice } from '../../../shared/stores/notices.ts'
@@ -96,7 +97,7 @@ watchPostEffect((onCleanup) => {
         <p v-if="diagnosis.awaitsPrediction" class="verdict second">{{ withheldCaption }}</p>
         <p v-else-if="loading" class="verdict selectable">Reading…</p>
         <p v-else class="verdict selectable">
-          <CauseText v-if="caption.finding" :text="`${caption.finding.sentence} `" />{{ caption.text }}
+          <CauseText v-if="caption.finding" :text="prose`${caption.finding.sentence} `" />{{ caption.text }}
         </p>
         <WholePictureButton />
         <slot name="tools" />

@@ -9,6 +9,7 @@ import { counted, countText } from '../../../../main/text/number.ts'
 import type { Diagnosis } from '../../../../main/explain/diagnosis/diagnosis.ts'
 import { concernsPort } from '../../../../main/explain/diagnosis/service-findings.ts'
 import type { Stored } from '../../../../main/explain/diagnosis/snapshot.ts'
+import { firstSentence } from '../../../../main/text/marked-text.ts'
 import { slicesOf } from '../../candidates/service-pods.ts'
 import { captionOf } from '../../diagnosis/caption.ts'
 import { declaredPort, type EndpointRow } from './endpoint-rows.ts'
@@ -173,11 +174,14 @@ function stateOf(facts: ServiceFacts, model: PortModel): PortVerdict {
   if (inside.mark === 'failed') return inside
   const outside = outsideFault(facts, model)
   if (!outside) {
-    const isOneSentence = !inside.text.includes('. ')
+    const isOneSentence = firstSentence(inside.text) === inside.text
     return isOneSentence
       ? { ...inside, text: `${inside.text} ${outsideText(service, model)}`.trim(), worksOutside: true }
       : inside
   }
-  const [first = ''] = inside.text.split(/(?<=\.) /)
-  return { text: `${outside.text} ${first}`.trim(), mark: outside.mark, worksInside: inside.worksInside }
+  return {
+    text: `${outside.text} ${firstSentence(inside.text)}`.trim(),
+    mark: outside.mark,
+    worksInside: inside.worksInside,
+  }
 }

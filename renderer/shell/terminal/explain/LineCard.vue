@@ -4,6 +4,7 @@ import type { IMarker, Terminal } from '@xterm/xterm'
 import { computed, shallowRef, useTemplateRef, watch } from 'vue'
 import type { LineAnatomy } from '../../../../preload/contract/anatomy.ts'
 import type { EditedLine } from '../../../../preload/contract/terminal-marks.ts'
+import { unmarked } from '../../../../main/text/marked-text.ts'
 import CommandParts from '../../../map/story/CommandParts.vue'
 import CauseText from '../../../shared/design/CauseText.vue'
 import { call } from '../../../shared/bridge/bridge.ts'
@@ -75,7 +76,7 @@ function showCurrent(): void {
     <section ref="root" class="line-card selectable" aria-label="The line, explained" tabindex="0">
       <header>
         <ul v-if="shown">
-          <li v-for="{ kind, text } in shown.effects" :key="text" :class="kind">
+          <li v-for="{ kind, text } in shown.effects" :key="unmarked(text)" :class="kind">
             <component :is="signs[kind].icon" :size="14" role="img" :aria-label="`${signs[kind].label}:`" />
             <CauseText :text="text" />
           </li>

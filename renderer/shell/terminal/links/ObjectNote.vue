@@ -3,8 +3,8 @@ import { computed, onScopeDispose, watchEffect } from 'vue'
 import type { PodSpec } from '../../../../main/api/generated/types.ts'
 import { referenceTo, sameReference, type ApiObject } from '../../../../main/explain/objects/object.ts'
 import { selects } from '../../../../main/explain/objects/workloads.ts'
-import { code } from '../../../../main/text/marked-text.ts'
-import { capitalized } from '../../../../preload/contract/letter-case.ts'
+import { code, joined, prose } from '../../../../main/text/marked-text.ts'
+import { asSentence } from '../../../../preload/contract/letter-case.ts'
 import type { MarkedObject } from '../../../../preload/contract/terminal-marks.ts'
 import { tense } from '../../../dashboards/picture/tense.ts'
 import { isPodOf } from '../../../map/canvas/selected-pods.ts'
@@ -47,13 +47,14 @@ const pastMoment = 'at the moment that the picture shows'
 const title = computed(() => {
   const { kind, namespace } = props.printed
   const node = kind === 'Pod' && (object.value?.spec as PodSpec | undefined)?.nodeName
-  return node ? `${kind} on ${code(node)}` : namespace ? `${kind} in namespace ${code(namespace)}` : kind
+  return node ? prose`${kind} on ${code(node)}` : namespace ? prose`${kind} in namespace ${code(namespace)}` : kind
 })
 const state = computed(() => {
   if (isGone.value) return tense(`It ${goneText(props.printed)}.`, `It did not exist ${pastMoment}.`)
-  if (finding.value) return [searches.proven(finding.value.diagnosis).cause, finding.value.effect].join(' ').trim()
+  if (finding.value)
+    return joined([searches.proven(finding.value.diagnosis).cause, finding.value.effect ?? []].flat(), ' ')
   if (found.error.value) return 'The API server does not say how it is doing.'
-  return health.value?.sentence ? capitalized(health.value.sentence).replace(/\.?$/, '.') : ''
+  return health.value?.sentence ? asSentence(health.value.sentence) : ''
 })
 const remark = computed(
   () =>
@@ -79,7 +80,7 @@ onScopeDispose(() => lightObjects([]))
 
 <template>
   <p>
-    <StateMark v-if="health" class="state" :mark="health.mark" :size="11" /><b><CauseText :text="`${title}.`" /></b
+    <StateMark v-if="health" class="state" :mark="health.mark" :size="11" /><b><CauseText :text="prose`${title}.`" /></b
     >{{ ' ' }}<CauseText v-if="!object" :text="state" />
     <!-- An object's own status can name the cause too, such as a paused rollout. -->
     <DiagnosisGate v-else>

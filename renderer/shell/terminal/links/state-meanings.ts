@@ -1,15 +1,18 @@
 import { waitingMeanings } from '../../../../main/explain/objects/waiting-meanings.ts'
 import type { Tone } from '../../../../preload/contract/terminal-marks.ts'
+import { code, prose, type Prose } from '../../../../main/text/marked-text.ts'
+import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import { terms } from '../../glossary/terms.ts'
 
-type Meanings = Readonly<Record<string, string | undefined>>
+type Meanings = Readonly<Record<string, Prose | undefined>>
 
 export const glossaryMeaning = (term: string): string | undefined =>
   terms.find(({ name }) => name.toLowerCase() === term.toLowerCase())?.meaning
 
-const refused = (why: string): string => `The kubelet refused to run the pod, because ${why}.`
+const refused = (why: Prose): Prose => prose`The kubelet refused to run the pod, because ${why}.`
 
-const pod: Meanings = {
+/** `container` is "a container" or "an init container". */
+const podMeanings = (container: string): Meanings => ({
   Pending: glossaryMeaning('Pending'),
   SchedulingGated: 'The scheduler leaves the pod alone until all its scheduling gates are removed.',
   ContainerCreating: 'The pod has a node. The kubelet is setting up its volumes and network, and pulling its images.',
@@ -17,21 +20,21 @@ const pod: Meanings = {
   Waiting: 'The container is not running yet, or waits to be restarted.',
   Running: 'The pod is on a node, and at least one of its containers has started.',
   NotReady: 'One container has finished and another still runs, but the pod is not ready.',
-  Completed: 'A container finished its work, and exited with code 0.',
+  Completed: `${capitalized(container)} finished its work, and exited with code 0.`,
   Succeeded: 'Every container exited with code 0, and none will be restarted.',
   Failed: 'The pod has ended with a failure, and its containers will not be restarted.',
-  Error: 'A container exited with a code other than 0. Its log usually says why.',
-  OOMKilled: 'The kernel killed a container that used more memory than its limit, or than the node had left.',
-  StartError: 'The container runtime could not start a container’s command.',
-  ContainerCannotRun: 'The container runtime could not start a container’s command.',
-  ContainerStatusUnknown: 'The kubelet could not find a container any more, so it does not know how it ended.',
-  ImageInspectError: 'The container runtime cannot read a container’s image.',
-  RegistryUnavailable: 'The kubelet cannot reach the registry that has a container’s image.',
-  SignatureValidationFailed: 'The signature of a container’s image was not accepted.',
-  PreCreateHookError: 'The kubelet could not prepare the resources of a container before creating it.',
-  PreStartHookError: 'The kubelet could not prepare the resources of a container before starting it.',
-  PostStartHookError: 'A container’s `postStart` hook failed, so the kubelet stopped the container.',
-  RestartingAllContainers: 'A container’s restart rule makes the kubelet restart all the containers of the pod.',
+  Error: `${capitalized(container)} exited with a code other than 0. Its log usually says why.`,
+  OOMKilled: `The kernel killed ${container} that used more memory than its limit, or than the node had left.`,
+  StartError: `The container runtime could not start ${container}’s command.`,
+  ContainerCannotRun: `The container runtime could not start ${container}’s command.`,
+  ContainerStatusUnknown: `The kubelet could not find ${container} any more, so it does not know how it ended.`,
+  ImageInspectError: `The container runtime cannot read ${container}’s image.`,
+  RegistryUnavailable: `The kubelet cannot reach the registry that has ${container}’s image.`,
+  SignatureValidationFailed: `The signature of ${container}’s image was not accepted.`,
+  PreCreateHookError: `The kubelet could not prepare the resources of ${container} before creating it.`,
+  PreStartHookError: `The kubelet could not prepare the resources of ${container} before starting it.`,
+  PostStartHookError: prose`${capitalized(container)}’s ${code('postStart')} hook failed, so the kubelet stopped the container.`,
+  RestartingAllContainers: `${capitalized(container)}’s restart rule makes the kubelet restart all the containers of the pod.`,
   Terminating: 'The pod was deleted. It stays until its containers have stopped and its finalizers are removed.',
   Terminated: 'It has stopped. As the status of a whole pod, this means that its node shut down.',
   Evicted: 'The kubelet ended the pod, because the node ran short of a resource or the pod exceeded a storage limit.',
@@ -50,7 +53,7 @@ const pod: Meanings = {
   PodOSSelectorNodeLabelDoesNotMatch: refused('it selects another operating system'),
   TopologyAffinityError: refused('its resources cannot be aligned as the node’s topology policy demands'),
   UnexpectedAdmissionError: refused('it could not give the pod a resource, such as a device'),
-}
+})
 
 const byKind: Readonly<Record<string, Meanings>> = {
   Node: {
@@ -105,24 +108,26 @@ const anyKind: Meanings = { Terminating: 'The object was deleted. It stays until
 const own = <T>(table: Readonly<Record<string, T>> | undefined, key: string): T | undefined =>
   table && Object.hasOwn(table, key) ? table[key] : undefined
 
-function podMeaning(word: string): string | undefined {
+function podMeaning(word: string, container = 'a container'): Prose | undefined {
   const waiting = waitingMeanings.get(word)
-  if (waiting) return `The kubelet ${waiting} a container.`
+  if (waiting) return `The kubelet ${waiting} ${container}.`
   const [, form, value = ''] = /^(Init:|ExitCode:|Signal:|OutOf)(.+)/.exec(word) ?? []
-  if (form === 'ExitCode:') return `A container exited with code ${value}.`
-  if (form === 'Signal:') return `A container was ended by signal ${value}.`
-  if (form === 'OutOf') return refused(`the node does not have enough of the resource \`${value}\``)
-  if (form !== 'Init:') return own(pod, word)
+  if (form === 'ExitCode:') return `${capitalized(container)} exited with code ${value}.`
+  if (form === 'Signal:') return `${capitalized(container)} was ended by signal ${value}.`
+  if (form === 'OutOf') return refused(prose`the node does not have enough of the resource ${code(value)}`)
+  if (form !== 'Init:') return own(podMeanings(container), word)
   const [, done, all] = /^(\d+)\/(\d+)$/.exec(value) ?? []
   if (all)
     return `The pod has finished ${done} of its ${all} init containers. Its main containers start after the last.`
-  const inner = podMeaning(value)?.replace(/\b(a) container/i, '$1n init container')
-  return inner && `${inner} The main containers wait for it.`
+  const inner = podMeaning(value, 'an init container')
+  return inner && prose`${inner} The main containers wait for it.`
 }
 
 /** What a word in a STATUS column means. It never says why this object has it, which is a finding's job. */
-export function stateMeaning(kind: string, word: string, tone?: Tone): string | undefined {
+export function stateMeaning(kind: string, word: string, tone?: Tone): Prose | undefined {
   if (kind !== 'Pod') return own(own(byKind, kind), word) ?? own(anyKind, word)
   const isUnready = word === 'Running' && tone === 'pending'
-  return isUnready ? `${pod['Running']} Not all of them are ready, so Services send it no traffic.` : podMeaning(word)
+  return isUnready
+    ? prose`${podMeaning(word)} Not all of them are ready, so Services send it no traffic.`
+    : podMeaning(word)
 }
