@@ -51,6 +51,24 @@ const plainCode = {
   ],
 }
 
+/** The files that may read a sentence's marks: they handle text as such, mask it, or print it with Markdown's marks. */
+const readersOfMarks = [
+  'main/text/**',
+  'preload/contract/letter-case.ts',
+  'main/api/machinery/masking/text-mask.ts',
+  'main/experiments/assistant/mask.ts',
+  'main/lab/assistant/{answers,lesson-text}.ts',
+  'main/lab/bisect/listed.ts',
+  'main/lab/problems/text.ts',
+  'main/node-commands/clients/request-trace.ts',
+  'renderer/map/share/share.ts',
+]
+const withoutMarks = {
+  group: ['**/marked-text.ts'],
+  importNames: ['withMarks'],
+  message: 'Pass a sentence on as Prose, and draw it with CauseText or unmarked().',
+}
+
 /** The rules that need types are in .oxlintrc.json, since the native compiler runs them much faster. */
 export default tseslint.config(
   { ignores: ['out/**', 'node_modules/**', 'main/api/generated/**', 'dist/**', 'test-results/**', ...unlinted, 'eslint.config.js', 'main/kernel/host.d.ts'] },
@@ -59,7 +77,13 @@ export default tseslint.config(
   {
     files: ['**/*.vue'],
     languageOptions: { parser: vueParser, parserOptions: { parser: tseslint.parser, extraFileExtensions: ['.vue'] } },
-    rules: { 'no-undef': 'off', 'vue/no-undef-components': 'error', 'vue/no-undef-directives': 'error' },
+    rules: {
+      'no-undef': 'off',
+      'vue/no-undef-components': 'error',
+      'vue/no-undef-directives': 'error',
+      // plain-text-plugin.mjs cannot check a bare `:title`.
+      'vue/v-bind-style': ['error', 'shorthand', { sameNameShorthand: 'never' }],
+    },
   },
   {
     rules: {
@@ -83,6 +107,7 @@ export default tseslint.config(
     },
   },
   { files: ['main/explain/story/{words,outcome,storyboard}/**/*.ts'], ignores: ['**/*.test.ts'], rules: plainCode },
+  { ignores: readersOfMarks, rules: { 'no-restricted-imports': ['error', { patterns: [withoutMarks] }] } },
   { files: ['**/*.cjs'], rules: { '@typescript-eslint/no-require-imports': 'off' } },
   // The example shop's services are plain Node programs, which log to their container's output.
   { files: ['resources/example/**/*.js'], rules: { '@typescript-eslint/no-require-imports': 'off', 'no-console': 'off' } },

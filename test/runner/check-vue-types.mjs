@@ -10,6 +10,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { createRequire } from 'node:module'
 import { dirname, join, relative, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { plainTextPlugin, withAdvice } from './plain-text-plugin.mjs'
 
 // An import would first scan these large CommonJS files for their exports.
 const require = createRequire(import.meta.url)
@@ -29,7 +30,8 @@ const { config } = ts.readConfigFile(project, ts.sys.readFile)
 const extensions = [{ extension: 'vue', isMixedContent: true, scriptKind: ts.ScriptKind.Deferred }]
 const { fileNames, options } = ts.parseJsonConfigFileContent(config, ts.sys, dirname(project), {}, project, [], extensions)
 const { vueOptions } = vue.createParsedCommandLine(ts, ts.sys, withSlashes(project))
-const plugin = vue.createVueLanguagePlugin(ts, options, vueOptions, (/** @type {string} */ id) => id)
+const plugins = [...vueOptions.plugins, plainTextPlugin]
+const plugin = vue.createVueLanguagePlugin(ts, options, { ...vueOptions, plugins }, (/** @type {string} */ id) => id)
 
 /** @type {Map<string, { file: string, source: string, generated: string, mappings: object[] }>} By the generated file. */
 const components = new Map()
@@ -69,7 +71,7 @@ function inSource(error) {
   const isReported = places.every(([, { data }]) => vue.shouldReportDiagnostics(data, 'ts', code))
   const [mapped] = places
   if (!mapped || !isReported) return []
-  return [placeIn(component, mapped[0]) + error.slice(place.length)]
+  return [placeIn(component, mapped[0]) + withAdvice(error.slice(place.length))]
 }
 
 /**

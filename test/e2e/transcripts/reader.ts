@@ -9,6 +9,7 @@ import { normaliser } from '../../transcripts/support/normalise.ts'
 import { typeCommand } from '../lessons/typed-commands.ts'
 import { root } from '../support/lab-process.ts'
 import type { ContactSheet } from './contact-sheet.ts'
+import { rawMarks } from './raw-marks.ts'
 import { screenText } from './screen-text.ts'
 import { drawingOf } from './visible-words.ts'
 
@@ -50,6 +51,7 @@ export class Reader {
   readonly #name: string
   readonly #file: string
   readonly #stored: string
+  readonly #rawMarks: string[] = []
   #text = ''
   #time = 0
 
@@ -133,6 +135,7 @@ export class Reader {
     }
     await until(() => `the screen settles:\n${section}`, limitMs, hasSettled, 1)
     this.#text += section
+    for (const text of await rawMarks(this.#page)) this.#rawMarks.push(`${title}: ${text}`)
     await this.#sheet?.add(this.#page, `${this.#name}: ${title}`)
   }
 
@@ -150,5 +153,6 @@ export class Reader {
     const text = screensOf(this.#text).join('')
     if (this.#isReadOnly) expect(text).toBe(this.#stored)
     else await expect(text).toMatchFileSnapshot(this.#file)
+    expect(this.#rawMarks, 'texts with a raw backtick').toEqual([])
   }
 }

@@ -4,6 +4,7 @@ import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
 import { until } from '../../../support/until.ts'
 import { root } from '../../support/lab-process.ts'
+import { rawMarks } from '../raw-marks.ts'
 import { allWords, type Look } from './all-words.ts'
 import { mapShapes } from './map-shapes.ts'
 import { quietFor } from './quiet-page.ts'
@@ -37,6 +38,7 @@ export class ViewReader {
   readonly #page: Page
   readonly #file: string
   readonly #stored: readonly string[]
+  readonly #rawMarks: string[] = []
   #text = ''
   #last: readonly string[] = []
 
@@ -80,9 +82,11 @@ export class ViewReader {
     await until(() => `this settles:\n${section}`, limitMs, hasSettled, 1)
     if (stored && section !== stored) patience--
     this.#text += section
+    for (const text of await rawMarks(this.#page)) this.#rawMarks.push(`${title}: ${text}`)
   }
 
   async compare(): Promise<void> {
     await expect(this.#text).toMatchFileSnapshot(this.#file)
+    expect(this.#rawMarks, 'texts with a raw backtick').toEqual([])
   }
 }
