@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { code, firstSentence, literal, markedParts, unmarked } from './marked-text.ts'
+import { code, firstSentence, literal, mapNames, markedParts, namesIn, unmarked } from './marked-text.ts'
 import { sentencesOf } from './sentences.ts'
 
 test.each(['', 'a', 'a`b', '`', '`date`', '``', 'a ``` b', ' ` ', 'a`\n. b'])('%j stays one marked value', (value) => {
@@ -24,4 +24,9 @@ test('a sentence can begin with a name, and does not end inside one', () => {
     '`web` fails.',
     'So do others.',
   ])
+})
+
+test('mapNames changes the marked names, and not the same word outside them', () => {
+  const changed = mapNames(`web serves ${code('web')} and ${code('a`b')}.`, (name) => name.toUpperCase())
+  expect([unmarked(changed), namesIn(changed)]).toEqual(['web serves WEB and A`B.', ['WEB', 'A`B']])
 })

@@ -129,6 +129,12 @@ test('links to each other story once', async () => {
   expect(useNavigation().following.follow).toBe('scale')
 })
 
+test.each([`map/story?${follow}`, `map?${follow}`])('%s shows an ended reason after its label', async (route) => {
+  const ended = { label: 'Earlier', sentence: 'Pod `a` fails.', isFirst: true }
+  const { panel } = await open(route, { ...story, outcome: { ...outcome, sentence: '', ended } })
+  expect(panel.text()).toContain('Earlier: Pod a fails.')
+})
+
 test('the line under the map gives the outcome before a countdown', async () => {
   const countdown = { object: 'Node//worker-1', at: Date.now(), sentence: 'a pod is evicted', event: 'the eviction' }
   const { panel } = await open(`map?${follow}`, story, { 'observe.countdowns': [countdown] })
