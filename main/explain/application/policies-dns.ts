@@ -55,12 +55,10 @@ export function clusterDnsRules(snapshot: Snapshot): DnsRules {
   }
   // A cache on the nodes can also answer at the Service's own address, which is then not translated.
   const addresses = services.flatMap(({ spec }) => spec?.clusterIPs ?? spec?.clusterIP ?? []).map(addressBlock)
+  const names = services.map(({ metadata }) => code(metadata.name))
   return {
     rules: [...rules, { peers: [...addresses, { ipBlock: { cidr: linkLocalRange } }], ports: onBoth(dnsPort) }],
-    note: prose`DNS may go to Service ${joined(
-      services.map(({ metadata }) => code(metadata.name)),
-      ', ',
-    )} and to link-local resolvers, such as GKE’s Cloud DNS. If a pod’s ${code('/etc/resolv.conf')} names another, add it.`,
+    note: prose`DNS may go to Service ${joined(names, ', ')} and to link-local resolvers, such as GKE’s Cloud DNS. If a pod’s ${code('/etc/resolv.conf')} names another, add it.`,
   }
 }
 

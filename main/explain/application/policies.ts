@@ -348,12 +348,8 @@ class Drafter {
     if (clients.length > 0) {
       const { addresses, ports } = apiServerEndpoints(snapshot)
       const where = addresses.length > 0 ? '' : ', whose address is not known, so its port is open to all'
-      this.#notes.add(
-        prose`${joined(
-          clients.map(({ name }) => code(name)),
-          ', ',
-        )} may call the API server${where}.`,
-      )
+      const names = clients.map(({ name }) => code(name))
+      this.#notes.add(prose`${joined(names, ', ')} may call the API server${where}.`)
       const peers = addresses.length > 0 ? this.#nodePeers(addresses) : []
       for (const client of clients) this.#allow(client, 'egress', { peers, ports })
     }

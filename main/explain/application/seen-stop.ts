@@ -1,7 +1,7 @@
 import type { SeenCause, SeenFailure } from '../../../preload/contract/evidence.ts'
 import { obstacleTexts } from '../../../preload/contract/network-wording.ts'
 import { nameKind } from '../../api/machinery/internet.ts'
-import { joined, prose, type Prose } from '../../text/marked-text.ts'
+import { joined, literal, prose, type Prose } from '../../text/marked-text.ts'
 import { code, type Diagnosis } from '../diagnosis/diagnosis.ts'
 import type { Findings } from '../diagnosis/findings.ts'
 import { maskOf } from '../diagnosis/secret-masking.ts'
@@ -98,7 +98,7 @@ function wordsOf(cause: SeenCause, { to }: PlacedCall): Words {
     case 'proxy':
       return {
         label: `HTTP ${cause.status}`,
-        reason: prose`The client got status ${code(cause.status)}${cause.text && ` from the proxy: ${cause.text}`}.`,
+        reason: prose`The client got status ${code(cause.status)}${cause.text && prose` from the proxy: ${literal(cause.text)}`}.`,
       }
   }
 }

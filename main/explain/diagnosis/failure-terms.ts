@@ -9,23 +9,21 @@ import type { Snapshot } from './snapshot.ts'
 const reporters = /^(Event|Condition|Container state|Termination message|Status|Symptom|Rule|Error$)/
 
 function calledIn(failure: CallFailure): (string | undefined)[] {
-  const ports = 'dialed' in failure ? [failure.dialed.port, failure.destination.port].map(String) : []
-  if (failure.type === 'http') return [...ports, failure.host, failure.path, failure.serverError]
-  if (failure.type === 'api') return [failure.request.verb, failure.request.resource, failure.request.name]
-  return 'name' in failure ? [...ports, failure.name] : ports
+  const route =
+    'dialed' in failure ? [failure.dialed.address, failure.dialed.port, failure.destination.port].map(String) : []
+  if (failure.type === 'http') return [...route, failure.host, failure.path, failure.serverError]
+  if (failure.type === 'api') {
+    const { verb, group, resource, name } = failure.request
+    return [verb, group, resource, name, failure.user?.name.split(':').at(-1)]
+  }
+  return 'name' in failure ? [...route, failure.name] : route
 }
 
 /** Lists the values in a finding's fields, such as the port that was called or the path that was refused. */
-export function valuesOf({ values = [], suspects = [], call, refusal, missing, image }: Finding): string[] {
+export function valuesOf({ values = [], suspects = [], wanted, call, refusal, missing, image }: Finding): string[] {
   const blamed = suspects.map(({ value }) => value)
-  return present(
-    ...values,
-    ...blamed,
-    ...(call ? calledIn(call.failure) : []),
-    refusal?.refusal.path,
-    missing?.name,
-    image,
-  )
+  const called = call ? calledIn(call.failure) : []
+  return present(...values, ...blamed, ...called, wanted, refusal?.refusal.path, missing?.name, image)
 }
 
 /** Lists what Kubernetes and the program reported about a failure. */

@@ -1,4 +1,5 @@
 /** Says why a call would fail that nothing has made yet, in the words of the finding that it would get. */
+import { capitalized } from '../../../preload/contract/letter-case.ts'
 import { isHeadless } from '../../api/kinds/discovery/service-endpoints.ts'
 import { internetAddress } from '../../api/machinery/internet.ts'
 import { prose, type Prose } from '../../text/marked-text.ts'
@@ -59,7 +60,7 @@ export class CallForecast {
   /** Explains a call to a name that no Service has. */
   unknownName(host: string, namespace: string, who: Prose): Prose {
     const text = unknownName(host, namespace, this.#snapshot)?.text ?? 'no Service has that name.'
-    return prose`${who} calls ${code(host)}, but ${text}`
+    return prose`${capitalized(who)} calls ${code(host)}, but ${text}`
   }
 
   missingPort(service: Stored<'Service'>, port: number, protocol: string, who: Prose): Forecast | undefined {

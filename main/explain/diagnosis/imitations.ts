@@ -1,6 +1,6 @@
 /** Keeps the blame off a manifest when a failure may come from what a simulated program lacks. */
 import type { PodAssumption } from '../../api/machinery/assumption.ts'
-import { prose } from '../../text/marked-text.ts'
+import { literal, prose } from '../../text/marked-text.ts'
 import { kubectl, type Diagnosis } from './diagnosis.ts'
 import { recordsOf } from './placeholders.ts'
 import { containersOf } from './pod-settings.ts'
@@ -13,6 +13,8 @@ import { valuesOf } from './failure-terms.ts'
 const ofServing: readonly string[] = ['probe', 'wrong-port', 'refused', 'error-answer', 'tls']
 /** Such a setting changes the protocol or every path. */
 const changesServing = /tls|ssl|secure|https|h2c|prefix/i
+
+const pathOrPort = /\/[\w/-]+|(?<![\d.])\d+(?![\d.])/g
 
 function serverOf({ origin, call }: Diagnosis, snapshot: Snapshot): Stored<'Pod'> | undefined {
   const { failure } = call ?? {}
@@ -51,7 +53,7 @@ export function withImitationGap<T extends Diagnosis>(diagnosis: T, snapshot: Sn
   const { code, cause } = diagnosis
   const pod = ofServing.includes(code) ? serverOf(diagnosis, snapshot) : undefined
   if (!pod) return diagnosis
-  const mentioned = valuesOf(diagnosis).flatMap((value) => value.match(/\/[\w/-]+|\d+/g) ?? [])
+  const mentioned = valuesOf(diagnosis).flatMap((value) => value.match(pathOrPort) ?? [])
   const mayExplain = (record: PodAssumption): boolean => {
     const name = /^the (?:option|variable) (\S+) of /.exec(record.detail)?.[1]
     if (!name) return false
@@ -68,11 +70,10 @@ export function withImitationGap<T extends Diagnosis>(diagnosis: T, snapshot: Sn
   const next = feature
     ? logStep(pod, "Read the server's log")
     : kubectl('describe', pod, 'Look at the arguments and variables that the program was given')
-  const lack = `Orrery does not simulate ${gap.detail}, so the same setup may work on a real cluster.`
   return {
     ...diagnosis,
     warning: true,
-    cause: prose`${cause} ${lack}`,
+    cause: prose`${cause} Orrery does not simulate ${literal(gap.detail)}, so the same setup may work on a real cluster.`,
     suspects: undefined,
     history: undefined,
     wanted: undefined,

@@ -1,6 +1,6 @@
 /** Looks for the cause of a symptom in the pods that take part in it. */
 import { buildCommand } from '../../text/build-command.ts'
-import { joined, prose, unmarked } from '../../text/marked-text.ts'
+import { joined, literal, prose, unmarked } from '../../text/marked-text.ts'
 import { code, evidence, type Context, type Diagnosis } from './diagnosis.ts'
 import { reportsOf, valuesOf } from './failure-terms.ts'
 import { mismatchesOf, type Mismatch } from './mismatches.ts'
@@ -64,7 +64,7 @@ function causedByLimit(symptom: Diagnosis, snapshot: Snapshot): Diagnosis | unde
     reason: symptom.reason,
     isSymptom: symptom.isSymptom,
     warning: true,
-    cause: prose`Container ${code(container)} exited ${event}: ${limit}.`,
+    cause: prose`Container ${code(container)} exited ${event}: ${literal(limit)}.`,
     next: { purpose: "Read the container's last output", command },
   }
 }

@@ -76,7 +76,7 @@ export function valueText(value: unknown, path: FieldPath): string {
 interface Field {
   /** Without an article. */
   readonly noun: string
-  /** The end of `noun`, if that is a name, which a sentence marks as code. */
+  /** Follows `noun`. A sentence marks it as code. */
   readonly name?: string
   /** It has no words of its own, so `noun` is its path. */
   readonly isQuoted?: true
@@ -88,18 +88,18 @@ interface Field {
 
 /** By the path below the nearest spec or container, with spaces between its keys. */
 const writtenFields: readonly (readonly [RegExp, (...parts: string[]) => Field])[] = [
-  [/^metadata (label|annotation)s (.+)$/, (map, key) => ({ noun: `${map} ${key}`, name: key })],
+  [/^metadata (label|annotation)s (.+)$/, (map, key) => ({ noun: map, name: key })],
   [/^resources (limit|request)s (\S+)$/, (bound, name) => ({ noun: `${name === 'cpu' ? 'CPU' : name} ${bound}` })],
-  [/^(taint|toleration)s (.+)$/, (item, text) => ({ noun: `${item} ${text}`, name: text, isBare: true })],
+  [/^(taint|toleration)s (.+)$/, (item, text) => ({ noun: item, name: text, isBare: true })],
   [
-    /^envFrom (.+)$/,
-    (source) => ({ noun: `variables of ${source}`, name: source.slice(source.indexOf(' ') + 1), isBare: true }),
+    /^envFrom (?:(\S+) )?(.+)$/,
+    (kind, name) => ({ noun: kind ? `variables of ${kind}` : 'variables of', name, isBare: true }),
   ],
-  [/^hard (.+)$/, (name) => ({ noun: `limit on ${name}`, name })],
-  [/^(?:data|binaryData) (.+)$/, (key) => ({ noun: `key ${key}`, name: key, isNamed: true })],
-  [/^env (\D\S*)(?: value)?$/, (name) => ({ noun: `variable ${name}`, name, isNamed: true })],
-  [/^(container|volume)s (\D\S*)$/, (item, name) => ({ noun: `${item} ${name}`, name, isBare: true })],
-  [/^(init|ephemeral)Containers (\D\S*)$/, (type, name) => ({ noun: `${type} container ${name}`, name, isBare: true })],
+  [/^hard (.+)$/, (name) => ({ noun: 'limit on', name })],
+  [/^(?:data|binaryData) (.+)$/, (key) => ({ noun: 'key', name: key, isNamed: true })],
+  [/^env (\D\S*)(?: value)?$/, (name) => ({ noun: 'variable', name, isNamed: true })],
+  [/^(container|volume)s (\D\S*)$/, (item, name) => ({ noun: item, name, isBare: true })],
+  [/^(init|ephemeral)Containers (\D\S*)$/, (type, name) => ({ noun: `${type} container`, name, isBare: true })],
   [/^(liveness|readiness|startup)Probe$/, (type) => ({ noun: `${type} probe`, isBare: true })],
   [/^(node|pod)Selector$/, (type) => ({ noun: `${type} selector` })],
   [/^(image|selector|command|type|schedule)$/, (noun) => ({ noun })],
@@ -123,10 +123,10 @@ function fieldOf(path: FieldPath): Field {
 function shownValue(
   value: unknown,
   path: FieldPath,
-  { noun, isBare, isNamed }: Field,
+  { noun, name = noun, isBare, isNamed }: Field,
   kind: string,
 ): string | undefined {
-  if (value === undefined || isBare || kind === 'Secret' || (isNamed && sensitiveName.test(noun))) return undefined
+  if (value === undefined || isBare || kind === 'Secret' || (isNamed && sensitiveName.test(name))) return undefined
   // A whole variable has its name in the noun.
   const own = isNamed && isObject(value) ? value.value : value
   const text = own === undefined ? '' : valueText(own, path)
@@ -149,7 +149,8 @@ const switches = new Map([
 export function sideTexts(change: FieldDifference, kind: string): Record<'before' | 'after', readonly string[]> {
   const { path } = change
   const field = fieldOf(path)
-  const { noun, isQuoted } = field
+  const { name, isQuoted } = field
+  const noun = name ? `${field.noun} ${name}` : field.noun
   const state = switches.get(pathText(path))?.state
   const textsOf = (side: 'before' | 'after', other: 'before' | 'after'): string[] => {
     const age = side === 'before' ? 'old' : 'new'
@@ -167,7 +168,7 @@ export function sideTexts(change: FieldDifference, kind: string): Record<'before
 
 function markedField({ noun, name, isQuoted }: Field): Prose {
   if (isQuoted) return prose`the field ${code(noun)}`
-  return name ? prose`the ${noun.slice(0, -name.length)}${code(name)}` : `the ${noun}`
+  return name ? prose`the ${noun} ${code(name)}` : `the ${noun}`
 }
 
 /** The verb and the rest: `change`, `the image from a to b`. */

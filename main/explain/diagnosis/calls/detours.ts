@@ -30,10 +30,7 @@ export function detourText({ snapshot, who, caller }: JudgedCall, failure: Conne
       caller.type === 'pod' &&
       prose`The address of ${code(hostsEntry)} came from ${code('/etc/hosts')}, not from DNS.`,
   )
-  return joined(
-    sentences.map((sentence) => prose` ${sentence}`),
-    '',
-  )
+  return joined(['', ...sentences], ' ')
 }
 
 /** Explains a call to a headless Service's `port`, where the pod listens on its `targetPort`. */

@@ -104,6 +104,7 @@ export function explainForbidden(call: JudgedCall<ApiFailure>, user: Identity): 
     )
 
   const refused = prose`${who} is not allowed to ${action}`
+  const opening = capitalized(refused)
   const empty = granting.find(({ subjects, metadata }) => !subjects?.length && metadata.name !== 'system:node')
   if (empty)
     return finding(
@@ -134,7 +135,7 @@ export function explainForbidden(call: JudgedCall<ApiFailure>, user: Identity): 
     const kind = unbound.kind.toLowerCase()
     const target = { ...referenceTo(unbound), kind: `${unbound.kind}Binding` }
     const existing = snapshot.find(target)
-    const cause = prose`${capitalized(refused)}. ${titleOf(unbound)} would allow it, but no binding grants that role.`
+    const cause = prose`${opening}. ${titleOf(unbound)} would allow it, but no binding grants that role.`
     const result = finding(
       unbound,
       cause,
@@ -157,12 +158,7 @@ export function explainForbidden(call: JudgedCall<ApiFailure>, user: Identity): 
       nearest.edit.path[0] === 'metadata'
         ? "Change the binding's namespace to the namespace of the request"
         : 'If the request should be allowed, change this field to cover it'
-    return finding(
-      edited,
-      prose`${capitalized(refused)}. ${nearest.sentence}`,
-      [fieldOf(edited, nearest.edit.path)],
-      purpose,
-    )
+    return finding(edited, prose`${opening}. ${nearest.sentence}`, [fieldOf(edited, nearest.edit.path)], purpose)
   }
   const other = pod && granting.find(({ metadata }) => metadata.namespace === pod.metadata.namespace)
   if (other) {
@@ -185,19 +181,14 @@ export function explainForbidden(call: JudgedCall<ApiFailure>, user: Identity): 
   if (home)
     return finding(
       home,
-      prose`${capitalized(refused)}, because ${titleOf(home)} has no rule for that request.`,
+      prose`${opening}, because ${titleOf(home)} has no rule for that request.`,
       [{ target: referenceTo(home), field: 'rules' }],
       'If the request should be allowed, add a rule for it to the role',
     )
   const origin = account ?? pod ?? snapshot.get('Namespace', 'kube-system')
   return (
     origin && {
-      ...finding(
-        origin,
-        prose`${capitalized(refused)}. No role that is bound to ${subjectTitle} allows that request.`,
-        [],
-        '',
-      ),
+      ...finding(origin, prose`${opening}. No role that is bound to ${subjectTitle} allows that request.`, [], ''),
       next: {
         purpose: 'List its current permissions. Then bind a role that adds the missing one',
         command: buildCommand('kubectl auth can-i --list', [], { '--as=': user.name, '-n': request.namespace }),

@@ -1,7 +1,7 @@
 /** Requests that end in their TLS handshake. */
 import type { HttpFailure } from '../../../../preload/contract/evidence.ts'
 import { capitalized } from '../../../../preload/contract/letter-case.ts'
-import { prose, type Prose } from '../../../text/marked-text.ts'
+import { literal, prose, type Prose } from '../../../text/marked-text.ts'
 import { code, type Diagnosis, type RuleResult } from '../diagnosis.ts'
 import { objectsOn } from '../judges/path.ts'
 import { routeNamed } from '../judges/routes.ts'
@@ -32,7 +32,7 @@ export function explainHandshake(
     cause = prose`${capitalized(who)} uses TLS, but ${server} speaks plain HTTP on port ${code(destination.port)}.`
   if (ingress)
     cause = reason
-      ? prose`${cause} The proxy ignores ${titleOf(ingress)}: ${reason}.`
+      ? prose`${cause} The proxy ignores ${titleOf(ingress)}: ${literal(reason)}.`
       : prose`${cause} ${titleOf(ingress)} gives the proxy no certificate for ${code(host)}.`
   const symptom: Diagnosis = {
     origin: pod,

@@ -49,13 +49,13 @@ export function policySetOf(snapshot: Snapshot): PolicySet {
 }
 
 /** Adds the namespace of a caller from outside the server's namespace, if a pod elsewhere has the same name. */
-function callerName(who: Prose, pod: Pod, server: Pod | undefined, snapshot: Snapshot): Prose {
+function callerName({ who, pod, snapshot }: Pick<PodCall, 'who' | 'pod' | 'snapshot'>, server: Pod | undefined): Prose {
   const { namespace = '' } = pod.metadata
-  if (!server || server.metadata.namespace === namespace || who !== nameOf(pod, snapshot)) return who
-  const isShared = snapshot
-    .list('Pod')
-    .some((each) => each.metadata.namespace !== namespace && nameOf(each, snapshot) === who)
-  return isShared ? prose`${who} in namespace ${code(namespace)}` : who
+  const { name } = workloadOf(pod, snapshot).metadata
+  if (!server || server.metadata.namespace === namespace) return who
+  const isNamesake = (each: Pod): boolean =>
+    each.metadata.namespace !== namespace && workloadOf(each, snapshot).metadata.name === name
+  return snapshot.list('Pod').some(isNamesake) ? prose`${who} in namespace ${code(namespace)}` : who
 }
 
 /** Describes the rule that comes nearest to allowing a dropped connection. Undefined if the policies now allow it. */
@@ -86,7 +86,7 @@ export function explainPolicy(
   const origin = miss && snapshot.get('NetworkPolicy', miss.policy.name, miss.policy.namespace)
   if (!miss || !origin) return undefined
 
-  const who = callerName(call.who, pod, server, snapshot)
+  const who = callerName(call, server)
   const isMapped = dialed.port !== number && service?.spec?.ports?.some((each) => each.port === dialed.port)
   const portName = isMapped ? 'target port' : 'port'
   const onPort = prose`${[number, dialed.port].includes(53) ? 'the DNS port' : portName} ${code(`${number}/${protocol.toUpperCase()}`)}`

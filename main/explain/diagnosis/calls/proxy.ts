@@ -9,7 +9,7 @@ import { editStep, nameOf, titleOf } from '../wording.ts'
 import { podNamed, type JudgedCall, type PodCall } from './call.ts'
 import { fieldAt, parsePath } from '../../objects/field-path.ts'
 import type { Suspect } from '../../../../preload/contract/finding.ts'
-import { prose, type Prose } from '../../../text/marked-text.ts'
+import { literal, prose, type Prose } from '../../../text/marked-text.ts'
 import { referenceTo, sameReference, type ApiObject } from '../../objects/object.ts'
 
 /** A Service lacks endpoints for a moment whenever its only pod is replaced. */
@@ -163,7 +163,7 @@ export function explainProxyAnswer(call: PodCall<HttpFailure>, proxied: Proxied,
   const missed = leftOut ?? routeNamed(nearest?.source, snapshot)
   const field = leftOut ? omitted?.source.field : nearest && nearestRuleField(nearest)
   let miss: Prose = missed ? prose` The closest rule is in ${titleOf(missed)}, but ${nearest?.why}.` : ''
-  if (leftOut) miss = prose` The proxy ignores ${titleOf(leftOut)}: ${omitted?.reason}.`
+  if (leftOut) miss = prose` The proxy ignores ${titleOf(leftOut)}: ${literal(omitted?.reason ?? '')}.`
   const kinds = new Set(snapshot.sources.routes().map(({ source }) => source.kind.toLowerCase()))
   return {
     ...common,

@@ -118,13 +118,8 @@ function lackedFromAdmission(pod: Pod, own: Finding, mutators: readonly Admitter
     const mismatch = mismatchOf(mutator, pod, snapshot)
     const failing =
       !mismatch && mutator.webhook && diagnoseWebhook(mutator.object as Configuration, mutator.webhook.index, context)
-    if (failing)
-      return {
-        origin: mutator.object,
-        ...failing,
-        warning: false,
-        effect: prose`${titleOf(pod)} ${lack}.`,
-      } satisfies Diagnosis
+    const effect = prose`${titleOf(pod)} ${lack}.`
+    if (failing) return { origin: mutator.object, ...failing, warning: false, effect } satisfies Diagnosis
     const suspects = mismatch?.suspects ?? [suspectOf(mutator)]
     return {
       ...own,

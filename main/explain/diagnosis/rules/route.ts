@@ -1,4 +1,4 @@
-import { prose } from '../../../text/marked-text.ts'
+import { literal, prose } from '../../../text/marked-text.ts'
 import { type ApiObject, gatewayGroup } from '../../objects/object.ts'
 import {
   causedBy,
@@ -39,7 +39,7 @@ export function diagnoseRefusal(route: ApiObject, { snapshot }: Context): RuleRe
   return {
     code: refusal.notSimulated ? 'not-simulated' : 'rule-refused',
     reason: refusal.notSimulated ? 'Not simulated' : 'Rule refused',
-    cause: prose`The proxy fails the requests that match a rule of ${titleOf(route)}: ${refusal.reason}.`,
+    cause: prose`The proxy fails the requests that match a rule of ${titleOf(route)}: ${literal(refusal.reason)}.`,
     evidence: evidence(`Route table of ${refusal.proxy}`, refusal.reason),
     next: kubectl('describe', route, `Read the ${route.kind}'s status and events`),
   }

@@ -1,6 +1,6 @@
 import type { Container, Pod } from '../../../api/generated/types.ts'
 import { containersOf } from '../../../api/machinery/pod.ts'
-import { mask, type TextMask } from '../../../api/machinery/masking/text-mask.ts'
+import { asTextMask, mask, type TextMask } from '../../../api/machinery/masking/text-mask.ts'
 import { withoutSecrets } from '../../../node/runtime/without-secrets.ts'
 import type { RunFiles } from '../../../node/runtime/inspection/run-files.ts'
 
@@ -24,12 +24,7 @@ function isSecretFile(pod: Pod | undefined, run: RunFiles, path: string): boolea
 }
 
 /** The mask for the file at a resolved path. `clusterMask` hides the values of the cluster's Secrets. */
-export function fileMask(
-  pod: Pod | undefined,
-  run: RunFiles,
-  path: string,
-  clusterMask: () => TextMask,
-): (text: string) => string {
-  if (isSecretFile(pod, run, path)) return (text) => text && mask
-  return (text) => withoutSecrets(clusterMask()(text.replace(token, mask)), run.container.config.env)
+export function fileMask(pod: Pod | undefined, run: RunFiles, path: string, clusterMask: () => TextMask): TextMask {
+  if (isSecretFile(pod, run, path)) return asTextMask((text) => text && mask)
+  return asTextMask((text) => withoutSecrets(clusterMask()(text.replace(token, mask)), run.container.config.env))
 }

@@ -86,10 +86,8 @@ export function etcdFault(context: HealthContext, instance: PlacedInstance): Hea
     const needs = `It needs ${Math.floor(voters.length / 2) + 1} of its ${voters.length} members`
     const cut = lost.find((each) => each.cut)?.cut
     if (cut) return { ...cut, next: health }
-    const cause = prose`${subject} has lost its quorum. ${needs}, but ${joined(
-      lost.map(({ name }) => prose`${code(name)} is down`),
-      ' and ',
-    )}.`
+    const losses = lost.map(({ name }) => prose`${code(name)} is down`)
+    const cause = prose`${subject} has lost its quorum. ${needs}, but ${joined(losses, ' and ')}.`
     return { ...degraded('no-leader', since, cause, health, 'without a leader'), id: 'etcd/quorum' }
   }
   const error = lastError(lines)
