@@ -76,7 +76,7 @@ export function changeCommands(current: Target, wanted: Target, ignored: readonl
 }
 
 function entryWords(edits: readonly FieldDifference[]): string[] {
-  const words = edits.map(({ path, before }) => `${path[2]}${before === undefined ? '-' : `=${String(before)}`}`)
+  const words = edits.map(({ path, before }) => `${path[2]}${before === undefined ? '-' : `=${before as string}`}`)
   return edits.some((it) => it.before !== undefined && it.after !== undefined) ? [...words, '--overwrite'] : words
 }
 

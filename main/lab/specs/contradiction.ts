@@ -78,7 +78,7 @@ const fileFields = {
 } as const
 
 function firstDifference(given: GivenFlags, wanted: ClusterSpec, stored: ClusterSpec): Contradiction | undefined {
-  const hasFile = given.spec !== undefined && !specNames.includes(String(given.spec))
+  const hasFile = given.spec !== undefined && !specNames.some((name) => name === given.spec)
   for (const { flag, isNamed, text } of traitsFor(given, wanted)) {
     const hasFlag = flag !== undefined && given[flag] !== undefined
     if ((hasFlag || hasFile || (isNamed && given.spec !== undefined)) && text(wanted) !== text(stored))

@@ -24,7 +24,7 @@ export function summaryOf(object: ApiObject): string | undefined {
   if (isKind(object, 'PersistentVolume')) return `${object.status?.phase} · ${object.spec?.capacity?.['storage']}`
   if (isKind(object, 'Job')) return `${object.status?.succeeded ?? 0}/${object.spec?.completions ?? 1} complete`
   if (isKind(object, 'CronJob')) return object.spec?.schedule ?? ''
-  const field = (path: string): string => String(valueAt(object, path) ?? 0)
+  const field = (path: string): string => String((valueAt(object, path) as string | number | undefined) ?? 0)
   if (object.kind === 'HorizontalPodAutoscaler')
     return `${field('spec.minReplicas')} to ${field('spec.maxReplicas')} pods`
   if (object.kind === 'PodDisruptionBudget') return `${field('status.disruptionsAllowed')} evictable`

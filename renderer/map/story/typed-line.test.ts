@@ -115,7 +115,7 @@ test.each([
   const player = usePlayer()
   const fromTerminal = useCommands().all.map((command) => () => player.openLine(command))
   for (const open of [player.toggle, player.openLatest, ...fromTerminal]) {
-    await open()
+    open()
     await eventually(() => expect(useNavigation().following.follow).toBe(id))
     player.close()
     await eventually(() => expect(useNavigation().following.follow).toBeUndefined())

@@ -85,7 +85,7 @@ function findConflicts(seen: Manifest | undefined, live: Manifest, result: Manif
   const older = conflictsSince(last, live, result).filter(
     ({ path, before, now, managers }) =>
       before !== undefined &&
-      !(typeof before !== 'object' && quantitiesEqual(String(before), String(now))) &&
+      !((typeof before === 'string' || typeof before === 'number') && quantitiesEqual(String(before), String(now))) &&
       managers.some((manager) => !appliers.includes(manager)) &&
       !recent.some((conflict) => overlaps(conflict.path, path)),
   )

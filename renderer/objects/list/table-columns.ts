@@ -26,7 +26,7 @@ export function tableColumns(columns: readonly TableColumn[], view: TableView): 
     if (column.name === 'Age') {
       return {
         ...base,
-        text: (row) => ageSince(created(row), view.now()) || String(row.cells[index] ?? ''),
+        text: (row) => ageSince(created(row), view.now()) || String((row.cells[index] as string | undefined) ?? ''),
         sort: (row) => -Date.parse(created(row) ?? '') || 0,
         align: 'right',
         whole: true,
@@ -54,7 +54,11 @@ export function tableColumns(columns: readonly TableColumn[], view: TableView): 
 }
 
 function cellText(cell: unknown): string {
-  return cell === null || cell === undefined ? '' : typeof cell === 'object' ? JSON.stringify(cell) : String(cell)
+  return cell === null || cell === undefined
+    ? ''
+    : typeof cell === 'object'
+      ? JSON.stringify(cell)
+      : String(cell as string | number | boolean)
 }
 
 /** Whether a row has the (lower-case) text in a cell, its namespace or a label. */

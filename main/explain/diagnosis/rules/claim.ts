@@ -34,7 +34,7 @@ import {
   defaultClassAnnotation,
   isDefaultClass,
 } from '../../../api/kinds/storage/storage-class.ts'
-import { prose, type Prose } from '../../../text/marked-text.ts'
+import { joined, prose, type Prose } from '../../../text/marked-text.ts'
 
 type Claim = Stored<'PersistentVolumeClaim'>
 type Volume = Stored<'PersistentVolume'>
@@ -161,7 +161,10 @@ export function nearestVolume(
     isClass && hasDefaultedClass(claim, snapshot)
       ? ' A claim that sets no `storageClassName` gets the default class.'
       : ''
-  const cause = prose`${opening} ${found.map(({ text }) => text).join('. The volume also ')}.${defaulted}`
+  const cause = prose`${opening} ${joined(
+    found.map(({ text }) => text),
+    '. The volume also ',
+  )}.${defaulted}`
   const otherEnd = fieldOf(volume, first.volumeField)
   if (!first.claimField) return { cause, suspects: [otherEnd], next: compareVolumes }
   const fix = isClass

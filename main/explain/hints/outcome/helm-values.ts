@@ -135,7 +135,9 @@ function dropped(reading: Reading, { chart, values, previous }: Rendering): Advi
   const isPlain =
     lost.length <= 5 &&
     lost.flat().every((key) => /^[\w-]+$/.test(key) && !/pass|secret|token|key/i.test(key)) &&
-    pairs.every(([, value]) => typeof value !== 'object' && /^[\w./:-]+$/.test(String(value)))
+    pairs.every(
+      ([, value]) => typeof value !== 'object' && /^[\w./:-]+$/.test(String(value as string | number | boolean)),
+    )
   const words = pairs.flatMap(([key, value]) => [
     typeof value === 'string' && /^(?:\d+|true|false|null)$/.test(value) ? '--set-string' : '--set',
     `${key}=${String(value)}`,

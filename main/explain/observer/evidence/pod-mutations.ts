@@ -29,7 +29,7 @@ export class PodMutations {
     const workload = workloadKey(after.metadata)
     const key = `${workload} ${kind} ${name} ${webhook}`
     const set = changesBetween(before, after, { pairing: toLeaves }).flatMap(({ path, after: value }) =>
-      value === undefined ? [] : { path, value: shortText(String(value), valueMax) },
+      value === undefined ? [] : { path, value: shortText(String(value as string | number | boolean), valueMax) },
     )
     const byPath = new Map(
       [...(this.#mutations.get(key)?.fields ?? []), ...set].map((each) => [String(each.path), each]),

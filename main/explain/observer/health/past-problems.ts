@@ -4,7 +4,6 @@ import { namespaceOfKey } from '../../../api/machinery/component-record.ts'
 import { isSystemNamespace } from '../../../api/machinery/system-namespace.ts'
 import type { Trace } from '../../../kernel/trace.ts'
 import type { RunStart } from '../../../node/runtime/processes/user-commands.ts'
-import { prose } from '../../../text/marked-text.ts'
 import type { Command } from '../history/command.ts'
 import type { History } from '../history/history.ts'
 import type { StoredRecord } from '../history/record-store.ts'
@@ -88,7 +87,7 @@ export class PastProblems {
     if (isSound || time - this.#surveyedAt < sinceMs) return
     this.#surveyedAt = time
     const { problems } = this.#survey().view()
-    const gistOf = (all: typeof problems): string => all.map(({ fault }) => prose`${fault.id} ${fault.cause}`).join()
+    const gistOf = (all: typeof problems): string => JSON.stringify(all.map(({ fault }) => [fault.id, fault.cause]))
     if (gistOf(problems) !== gistOf(last) && this.#surveys.push({ time, problems }) > surveysMax) this.#surveys.shift()
   }
 }
