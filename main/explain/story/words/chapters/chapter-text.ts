@@ -23,7 +23,8 @@ function withoutRepeatedCause(line: Line, previous: Line): Prose | undefined {
   if (!deed?.cause || deed.cause !== previous.deed?.cause || isBare(line) || isBare(previous)) return undefined
   const [event, earlier] = [line.events![0]!, previous.events![0]!]
   if (event.actor !== earlier.actor) return undefined
-  return prose`It also ${(event.stepKey === earlier.stepKey && deed.repeated) || deed.action}.`
+  const isSameSort = event.act.type === earlier.act.type && event.write?.kind === earlier.write?.kind
+  return prose`It also ${(isSameSort && deed.repeated) || deed.action}.`
 }
 
 export function chapterText(lines: readonly Line[]): Prose {
