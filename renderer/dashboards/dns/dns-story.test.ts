@@ -28,7 +28,7 @@ it.each<[string, Partial<DnsAttempt>]>([
   ['only its ready pods', { ...reached, status: 'NXDOMAIN', service: 'default/db' }],
   ['from the API server', { ...reached, status: 'SERVFAIL' }],
   [
-    'NetworkPolicy deny-all',
+    'NetworkPolicy `deny-all`',
     { obstacle: { type: 'policy', direction: 'egress', pod: 'default/a', policies: ['deny-all'] } },
   ],
   ['no CoreDNS pod was ready', { obstacle: { type: 'no-endpoints' }, via: 'kube-system/kube-dns' }],

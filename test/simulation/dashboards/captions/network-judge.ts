@@ -76,7 +76,7 @@ function judgeProxy(reading: Reading, caption: string, time: number, due: Due): 
       sets.some((set) => set.includes(pod)),
       'that pod was never an endpoint',
     )
-  const [policy] = claim(caption, /NetworkPolicy “?([\w-]+)”? (?:restricted|allowed)/, due.policy) ?? []
+  const [policy] = claim(caption, /NetworkPolicy ([\w-]+) (?:restricted|allowed)/, due.policy) ?? []
   if (policy)
     check(caption, objectAt(`NetworkPolicy/default/${policy}`, time) !== undefined, 'there was no such policy')
   if (command?.line.includes('wget') && claim(caption, /^[^.]*connect/, due.connection))
