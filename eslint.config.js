@@ -62,7 +62,6 @@ const readersOfMarks = [
   'main/lab/bisect/listed.ts',
   'main/lab/problems/text.ts',
   'main/node-commands/clients/request-trace.ts',
-  'renderer/map/share/share.ts',
 ]
 const withoutMarks = {
   group: ['**/marked-text.ts'],

@@ -13,7 +13,6 @@ import { markdownOf } from '../../../main/explain/story/share/markdown.ts'
 import { maskedStory } from './masked-story.ts'
 import { pngOf } from './png.ts'
 import { fileStem, sharedStory, type SharedStory } from '../../../main/explain/story/share/shared-story.ts'
-import { withMarks } from '../../../main/text/marked-text.ts'
 import { svgOf } from './svg.ts'
 
 export type Format = 'html' | 'svg' | 'png' | 'md'
@@ -27,7 +26,7 @@ const writers: Readonly<Record<Format, Writer>> = {
   html: { name: 'Web page', write: htmlOf },
   svg: { name: 'SVG image', write: (story, chosen) => svgOf(story, chosen) },
   png: { name: 'PNG image', write: (story, chosen) => pngOf(svgOf(story, chosen, true)) },
-  md: { name: 'Markdown', write: (story) => withMarks(markdownOf(story)) },
+  md: { name: 'Markdown', write: markdownOf },
 }
 
 function upcomingEvent(): Upcoming | undefined {

@@ -8,7 +8,7 @@ import { cloudWords } from '../../../../preload/contract/work-wording.ts'
 import { kindOfKey } from '../../../api/machinery/component-record.ts'
 import { groupBy } from '../../objects/group-by.ts'
 import { shortKind } from '../../objects/short-kind.ts'
-import { code, firstSentence, joined, literal, mapNames, prose, type Prose } from '../../../text/marked-text.ts'
+import { code, firstSentence, joined, mapNames, prose, unmarked, type Prose } from '../../../text/marked-text.ts'
 import { withoutNumbers } from '../../../text/sentences.ts'
 import { decisionSentence, twoSentenceDecisions } from './decision-sentences.ts'
 import type { ActOf, StoryEvent } from './event.ts'
@@ -16,7 +16,6 @@ import { plural } from '../../../text/plural.ts'
 import {
   listedNames,
   messageSentence,
-  messageText,
   named,
   objectsText,
   oneOr,
@@ -181,8 +180,8 @@ export function cloudCallWords({ events, shown, count }: Group<ActOf<'cloud'>>):
   const [noun, title, does] = cloudTitles[operation]!
   const outcome = {
     pending: 'It waits for the answer.',
-    done: prose`${messageText(result ?? '')}.`,
-    failed: prose`The call fails and will be retried. ${messageSentence(result ?? '')}`,
+    done: asSentence(result ?? ''),
+    failed: prose`The call fails and will be retried. ${messageSentence(unmarked(result ?? ''))}`,
   }[state]
   const [, todo] = cloudWords(operation)
   const acts = `${shown.actor} ${state === 'done' ? does : `tries to ${todo}`}`
@@ -192,7 +191,7 @@ export function cloudCallWords({ events, shown, count }: Group<ActOf<'cloud'>>):
   const sentence =
     count > 1
       ? prose`${short}, for ${listedNames(events.map(({ subject }) => subject).sort())}.`
-      : prose`${literal(reason)}, so the ${acts} the ${object}. ${outcome}`
+      : prose`${reason}, so the ${acts} the ${object}. ${outcome}`
   return {
     ...(state === 'done' ? { noun, title } : { title: `${operation} ${attempt}` }),
     sentence,

@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { quizGroups, type AskedQuestion, type QuizCounts, type QuizGroup } from '../../../../preload/contract/quiz.ts'
 import type { QuizOptions, QuizOutcome, QuizState } from '../../../../preload/contract/quiz.ts'
+import type { Prose } from '../../../text/marked-text.ts'
 import { LabUsageError } from '../../errors/usage-error.ts'
 import { CardProgressFile, emptyCardProgress, type CardProgress } from '../cards/progress-file.ts'
 import { isDue, reviewed } from '../cards/schedule.ts'
@@ -82,10 +83,11 @@ export class QuizController {
     this.#round = { drawn, index: 0, shownAt: this.#now() }
   }
 
-  answer(choice: string): void {
+  answer(chosen: Prose): void {
     const round = this.#round
     const open = round?.drawn[round.index]
-    if (!round || !open?.choices.includes(choice)) throw new LabUsageError('the open question has no such choice')
+    const choice = open?.choices.find((each) => each === chosen)
+    if (!round || !open || choice === undefined) throw new LabUsageError('the open question has no such choice')
     if (open.outcome) return
     const { id, answer, wrong, explanation, source, lesson, run, wait, look, picture } = open.question
     open.outcome = {
