@@ -176,7 +176,7 @@ function judgeHeading({ outcome, board }: Story, command: CommandSummary, { api 
 /** A command's story counts each request that failed before the next. After a fault, clients may fail once it has ended. */
 function judgeLosses(story: Story, command: CommandSummary, { cluster, requests }: Records, check: Check): void {
   const { sentence, type, continuedBy } = story.outcome
-  const [claim, count] = /(No|[\d,]+) requests? to Service web failed/.exec(sentence) ?? []
+  const [claim, count] = /(No|[\d\u2009]+) requests? to Service web failed/.exec(sentence) ?? []
   if (!claim) return
   const { startedAt, origin } = command
   const commands = cluster.observer.history.commands.list()
@@ -187,7 +187,7 @@ function judgeLosses(story: Story, command: CommandSummary, { cluster, requests 
   const isBounded = origin === 'fault' && type !== 'waiting'
   const end = isBounded ? Math.max(lastStep, continuedBy ? next! : 0) : (next ?? Infinity)
   const [least, most] = [failedUntil(end), failedUntil(isBounded ? Math.max(end, lastStep + 2 * slackMs) : end)]
-  const told = Number(count!.replaceAll(',', '')) || 0
+  const told = Number(count!.replaceAll('\u2009', '')) || 0
   check(claim, least <= told && told <= most, `${least} did`)
 }
 
