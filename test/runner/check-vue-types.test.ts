@@ -31,7 +31,7 @@ async function close(): Promise<void> {
 `
 
 /** Checks the files as a project, and lists each error's place and code. */
-function errorsIn(sources: Record<string, string>, compilerOptions: object): string[] {
+function errorsIn(sources: Record<string, string>, compilerOptions: object, include = ['*.vue']): string[] {
   // Inside the repository, where `vue` resolves.
   mkdirSync(join(root, 'test-results'), { recursive: true })
   const folder = mkdtempSync(join(root, 'test-results', 'components-'))
@@ -39,7 +39,7 @@ function errorsIn(sources: Record<string, string>, compilerOptions: object): str
   const project = {
     extends: '../../tsconfig.json',
     compilerOptions,
-    include: ['*.vue', '../../renderer/shared/design/CauseText.vue'],
+    include,
   }
   const files = { 'tsconfig.json': JSON.stringify(project), ...sources }
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text)
@@ -86,8 +86,9 @@ const refused = {
 
 test('a sentence cannot be edited, or drawn without its marks', () => {
   const right = `<CauseText :text="joined([prose\`\${title}.\`, title], ' ')" :title="unmarked(title)" />{{ unmarked(title) }}`
+  const include = ['*.vue', '../../renderer/shared/design/CauseText.vue']
   const sources = Object.entries(refused).map(([name, [markup]]) => [`${name}.vue`, drawing(markup)])
-  const errors = errorsIn({ ...Object.fromEntries(sources), 'Right.vue': drawing(right) }, {})
+  const errors = errorsIn({ ...Object.fromEntries(sources), 'Right.vue': drawing(right) }, {}, include)
   const inTemplates = errors.map((error) => error.replace(/\(8,\d+\)/, ''))
   for (const [name, [, code]] of Object.entries(refused)) expect(inTemplates).toContain(`${name}.vue: error ${code}`)
   expect(errors.filter((error) => !Object.hasOwn(refused, error.split('.')[0]))).toEqual([])
