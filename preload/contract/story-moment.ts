@@ -28,6 +28,12 @@ const nearMs = 1_000
 
 const writesOf = (steps: readonly StoryStep[]): StoryWrite[] => steps.flatMap(({ writes = [] }) => writes)
 
+/** A runtime's call can end just after the chapter's main steps, and leaves no write that would show its result. */
+function endOf({ until, steps }: Chapter): number {
+  const calls = steps.filter((step) => step.type === 'called' && step.until < until + nearMs)
+  return Math.max(until, ...calls.map((step) => step.until))
+}
+
 /** Finds the moment after `chapters[index]`, or after one of its steps. Other chapters, as under Also, follow the clock. */
 export function momentAfter(chapters: readonly Chapter[], index: number, inner?: StoryStep): StoryMoment {
   const chapter = chapters[index]!
@@ -35,7 +41,7 @@ export function momentAfter(chapters: readonly Chapter[], index: number, inner?:
   const toldCount = parts.indexOf(inner ?? chapter) + 1
   const told = writesOf([...chapters.slice(0, index), ...parts.slice(0, toldCount)])
   const untold = writesOf([...parts.slice(toldCount), ...chapters.slice(index + 1)])
-  const at = (inner ?? chapter).until + deliveryMs
+  const at = (inner?.until ?? endOf(chapter)) + deliveryMs
 
   const bounds: Record<string, Bounds> = {}
   for (const { key, revision, time } of told)

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { Container, Hand, Shuffle } from '@lucide/vue'
 import { computed } from 'vue'
+import { chapterAt } from '../../shared/bridge/past.ts'
 import { useComponents } from '../../shared/stores/components.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
@@ -14,8 +15,11 @@ const props = defineProps<{ name: string; machine: string; down: boolean; narrow
 const components = useComponents()
 const lab = useLab()
 const lesson = useLesson()
+/** A survey may be older than a chapter. */
 const instance = computed(() =>
-  components.assembly?.byHand ? components.ofProcess(`${props.name}@${props.machine}`)?.instance : undefined,
+  components.assembly?.byHand && chapterAt.value === undefined
+    ? components.ofProcess(`${props.name}@${props.machine}`)?.instance
+    : undefined,
 )
 const hold = useHold(props)
 const isStarting = computed(() => props.down && (lab.isStarting || lesson.isStarting))

@@ -1,6 +1,6 @@
 import { computed, type ComputedRef } from 'vue'
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
-import { isPast } from '../../shared/bridge/past.ts'
+import { chapterAt, isPast } from '../../shared/bridge/past.ts'
 import { useLatest } from '../../shared/bridge/stream.ts'
 import { counted } from '../../../main/text/number.ts'
 import { healthProblem } from '../../shared/stores/api-server-health.ts'
@@ -39,7 +39,9 @@ export function useBodyState(body: {
 
   function markOf(machine: string): InstanceMark {
     const process = lab.process(`${body.name}@${machine}`)
-    const component = body.quiet && !isPast.value ? undefined : componentOfProcess(body.name)
+    // A survey may be older than a chapter, and it also blames a component for what it cannot reach.
+    const isChapter = chapterAt.value !== undefined || (body.quiet && !isPast.value)
+    const component = isChapter ? undefined : componentOfProcess(body.name)
     const instance = component && components.instancesOf(component).find((each) => each.machine === machine)
     const problem = process
       ? (healthProblem(process) ?? (instance?.state === 'running' ? undefined : instance?.summary))
