@@ -17,6 +17,7 @@ import { place, type Rect } from './geometry.ts'
 import { loadText } from './load.ts'
 import LoadRate from './LoadRate.vue'
 import MapCountdown from './MapCountdown.vue'
+import { isReady } from './past-counts.ts'
 import { podColour } from './pod-colour.ts'
 import { characterWidth, cutName } from './pod-layout.ts'
 import type { PodRevision } from './revisions.ts'
@@ -49,7 +50,11 @@ const navigation = useNavigation()
 const player = usePlayer()
 
 const name = computed(() => props.pod.metadata.name)
-const health = computed(() => cluster.health(props.pod))
+const health = computed(() => {
+  const own = cluster.health(props.pod)
+  // The node controller can withhold readiness from running containers, and a chapter has no finding that marks it.
+  return props.quiet && own.mark === 'running' && !isReady(props.pod) ? { ...own, mark: 'pending' as const } : own
+})
 /** A deletion is known without a report from the machine. */
 const shownMark = (mark: HealthMark): HealthMark => (props.stale && mark !== 'terminating' ? 'unknown' : mark)
 const system = computed(() => isSystem(props.pod))
