@@ -143,7 +143,7 @@ main/explain/problems: >
 main/explain/search: e2e/window/help e2e/objects/{answers,inspector}
 main/explain/story: >
   simulation/stories simulation/dashboards simulation/requests simulation/lessons/point-pictures
-  e2e/window/{share,request,story-fit,typed-credentials}
+  e2e/window/{share,request,story-fit,typed-credentials} e2e/lessons/map-*
 main/explain/story/anatomy: e2e/terminal/explain
 main/explain/usage: simulation/objects/usage
 
@@ -281,7 +281,7 @@ renderer/learning/exercises: e2e/{desktop,site}/exercise
 renderer/learning/lesson-text: e2e/lessons/{killercoda,questions,guide,step-fit} e2e/desktop/tutorial
 renderer/learning/lessons: e2e/lessons e2e/site/{progress,links}
 renderer/learning/quiz: e2e/lessons/quiz
-renderer/map: e2e/window/{map,any-size,legibility,start-and-idle,countdowns} e2e/transcripts/views
+renderer/map: e2e/window/{map,any-size,legibility,start-and-idle,countdowns} e2e/transcripts/views e2e/lessons/map-*
 renderer/map/application: e2e/window/{application*,example}
 renderer/map/calls: e2e/window/request
 renderer/map/share: e2e/window/{share,typed-credentials} e2e/desktop/pictures
@@ -341,6 +341,7 @@ resources/lessons/killercoda.sh: e2e/lessons/killercoda
 resources/lessons/lesson.sh: simulation/lessons/{lesson-*,closed-grading} lesson
 resources/lessons/outcomes.sh: simulation/lessons/pod-trial lesson
 resources/lessons/paths.json: e2e/lessons/{study-paths,exam-plan}
+resources/lessons/tour: e2e/lessons/map-*
 resources/manifests: simulation/addons simulation/network simulation/kubeadm/policy-enforcement
 resources/quiz: simulation/quiz e2e/lessons/quiz
 resources/shell: e2e/terminal/host-shell e2e/windows/windows

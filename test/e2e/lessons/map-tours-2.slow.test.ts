@@ -1,0 +1,3 @@
+import { testTours } from './map-judge/test-lessons.ts'
+
+testTours(2)
