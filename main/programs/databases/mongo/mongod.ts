@@ -293,7 +293,9 @@ class MongoServer {
           } else {
             answer = await this.#run(message, client)
             const [command = ''] = Object.keys(document)
-            if (['insert', 'update', 'delete'].includes(command) && Number(answer.n) > 0) stream.reportWrite(command)
+            // An update's `n` also counts the documents that it matched and left as they were.
+            const changed = Number(answer.upserted ? answer.n : (answer.nModified ?? answer.n))
+            if (['insert', 'update', 'delete'].includes(command) && changed > 0) stream.reportWrite(command)
           }
         } catch (error) {
           if (!(error instanceof MongoError)) throw error

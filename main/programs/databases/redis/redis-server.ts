@@ -7,6 +7,7 @@ import type { ProcessContext, Program } from '../../../node/runtime/processes/pr
 import { startOrReport } from '../../coreutils/processes/launch-tools.ts'
 import { monthNames } from '../../lib/date-text.ts'
 import { Databases, onDatabase, TooFewDatabases, type Selection } from './databases.ts'
+import { hasChangedData } from './changed-data.ts'
 import { writingCommands } from './keyspace.ts'
 import {
   aggregate,
@@ -478,7 +479,7 @@ class RedisServer {
       return isListed(redisCommands, name) || moduleCommand.test(name) ? this.#missing(name) : unknownCommand(words)
     if (writingCommands.has(name) && !isError(reply)) {
       this.#changed(words, client.database)
-      client.stream.reportWrite(name)
+      if (hasChangedData(words, reply)) client.stream.reportWrite(name)
     }
     return reply
   }
