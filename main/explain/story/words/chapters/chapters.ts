@@ -8,7 +8,7 @@ import type { Section } from '../../fold/outline.ts'
 import { mainEvents } from '../../fold/parts.ts'
 import { chapterText, chapterTitle } from './chapter-text.ts'
 import { fitted, ranks, type Line, type Room } from './fit.ts'
-import { linesOf, type LineOptions } from './lines.ts'
+import { linesOf, untoldLines, type LineOptions } from './lines.ts'
 import {
   distinctHops,
   hasEvent,
@@ -68,7 +68,7 @@ export function chaptersOf(sections: readonly Section[], options: ChapterOptions
     lines,
   }))
   const chapters: WordedChapter[] = []
-  for (const draft of limitedTo(options.room.chapters, withoutEmpty(drafts))) {
+  for (const draft of limitedTo(options.room.chapters, withoutEmpty(drafts)).map(withWholeCounts)) {
     const earliest = chapters.at(-1)?.chapter.time ?? options.start
     const told = draft.lines.flatMap(({ shown }) => shown ?? [])
     chapters.push({ chapter: chapterOf(draft, earliest, options), section: draft.section, told })
@@ -127,6 +127,11 @@ function withoutEmpty(drafts: readonly Draft[]): Draft[] {
   }
   return kept
 }
+
+const withWholeCounts = (draft: Draft): Draft => ({
+  ...draft,
+  lines: [...draft.lines, ...untoldLines(draft.steps, draft.lines)],
+})
 
 const weightedWords = ({ lines }: Draft): number =>
   lines.reduce((sum, { forms, rank }) => sum + wordCount(forms[0]!) * (rank + 1), 0)

@@ -3,6 +3,7 @@ import type { Prose } from '../../../../text/marked-text.ts'
 import { paragraph, withoutNumbers } from '../../../../text/sentences.ts'
 import { isDeciding } from '../../acts/deciding.ts'
 import { isUsers, type StoryEvent } from '../../acts/event.ts'
+import { deedSentence } from '../../acts/phrases.ts'
 import { placementText } from '../../acts/writes.ts'
 import type { Section } from '../../fold/outline.ts'
 import { isOneOf } from '../../outcome/rule.ts'
@@ -101,6 +102,17 @@ function placementLines(steps: readonly WordedStep[], { cited }: LineOptions): L
     .map(({ group }) => placementText(group))
     .find(Boolean)
   return text ? [{ forms: [text], rank: ranks.extra, isDiagnosis: false }] : []
+}
+
+/** A merged chapter may hold a second step of a kind whose pods its text counts. Untold, it would make the count false. */
+export function untoldLines(steps: readonly WordedStep[], lines: readonly Line[]): Line[] {
+  return steps.flatMap(({ group: { shown, events }, words: { deed } }) => {
+    const alike = lines.filter((line) => line.events && line.shown?.stepKey === shown.stepKey)
+    if (!deed || shown.write?.kind !== 'Pod' || alike.length === 0 || alike.some((line) => line.shown === shown))
+      return []
+    const forms = [deedSentence(shown.actor, { action: deed.action })]
+    return { forms, rank: ranks.essential, isDiagnosis: false, events, shown, deed }
+  })
 }
 
 /** Tests whether a step explains the outcome, so that a repetition has to mention it beside its count. */
