@@ -9,6 +9,11 @@ export interface Standing extends Health {
 }
 
 export const gone: Standing = { mark: 'completed', sentence: 'deleted', isSettled: true }
+export const unnoticed: Standing = {
+  mark: 'unknown',
+  sentence: 'the control plane has not noticed yet',
+  isSettled: false,
+}
 
 export function standingOf(object: KubeObject, now: number): Standing {
   if (object.metadata.deletionTimestamp) return { mark: 'terminating', sentence: 'terminating', isSettled: false }

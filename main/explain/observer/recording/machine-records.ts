@@ -12,7 +12,7 @@ import type { Command, PastAction } from '../history/command.ts'
 import type { History, Placement } from '../history/history.ts'
 import type { ObjectKey, RecordEvent } from '../../../../preload/contract/topics/records.ts'
 import type { StoredRecord } from '../history/record-store.ts'
-import type { Standing } from '../history/standing.ts'
+import { unnoticed, type Standing } from '../history/standing.ts'
 
 export type FaultTarget = 'process' | 'machine' | 'network'
 
@@ -48,7 +48,6 @@ const rereadMs = 30_000
 /** A service that ends this soon has failed to start. */
 const startMs = 500
 
-const unnoticed: Standing = { mark: 'unknown', sentence: 'the control plane has not noticed yet', isSettled: false }
 const recovered: Standing = { mark: 'running', sentence: 'ready', isSettled: true }
 
 const staticPodKey = (program: string, machine: string): ObjectKey =>

@@ -9,7 +9,7 @@ import { roleOf } from '../acts/table.ts'
  * request or command, and the last event on each object that it acted on or needed.
  */
 export function linked(observations: readonly Observation[]): StoryEvent[] {
-  const ordered = observations.toSorted((a, b) => a.order - b.order)
+  const ordered = observations.toSorted((a, b) => a.order - b.order || a.record.time - b.record.time)
   const inContext = contextOf(ordered)
   const latest = new Map<string | number | undefined, StoryEvent>()
   const latestMain = new Map<ObjectKey, StoryEvent>()

@@ -4,6 +4,7 @@ import type { ObjectKey } from '../../../../../preload/contract/topics/records.t
 import { kindOfKey } from '../../../../api/machinery/component-record.ts'
 import { counted } from '../../../../text/number.ts'
 import { prose, type Prose } from '../../../../text/marked-text.ts'
+import { unnoticed } from '../../../observer/history/standing.ts'
 import { awaitedPodOf, isOf, type StoryEvent } from '../../acts/event.ts'
 import { objectsText } from '../../acts/phrases.ts'
 import { isWorkload, type Entry } from '../../outcome/entries.ts'
@@ -39,7 +40,7 @@ function nodeState({ object, standing }: Entry, outcome: StoryOutcome): Prose {
   if (reported) return reported
   // A fault's repair also waits for the control plane to notice.
   const isRepaired = outcome.fault?.failed === false
-  if (standing.mark === 'unknown' && !isRepaired) return prose`${nameOf(object)} is down, but is still shown as Ready`
+  if (standing === unnoticed && !isRepaired) return prose`${nameOf(object)} is down, but is still shown as Ready`
   return prose`Waiting for ${nameOf(object)} to become Ready`
 }
 
