@@ -25,12 +25,19 @@ function versionsIn(all: StoredVersions, { from, until }: Period): StoredVersion
 
 const intervalOf = (time: number): number => Math.floor(time / sampleMs)
 
+const generationOf = ({ value }: StoredVersions[number]): string | undefined =>
+  value && /"generation":(\d+)/.exec(decoder.decode(value.value))?.[1]
+
 function sampleOf(versions: StoredVersions, wantedTimes: readonly number[]): StoredVersions {
   if (versions.length <= versionsMax) return versions
+  // A status follows each edit of the spec, so the interval's last version alone would date the edit too late.
+  const edits = versions.map(generationOf).flatMap((own, index, all) => (own === all[index - 1] ? [] : index))
+  const lastEdits = new Map(edits.map((index) => [intervalOf(versions[index]!.time), index]))
   return versions.filter(({ time }, index) => {
     const next = versions[index + 1]
     const isLastOfInterval = !next || intervalOf(next.time) !== intervalOf(time)
-    return index < firstVersionsKept || isLastOfInterval || wantedTimes.includes(time)
+    const isLastEdit = lastEdits.get(intervalOf(time)) === index
+    return index < firstVersionsKept || isLastOfInterval || isLastEdit || wantedTimes.includes(time)
   })
 }
 

@@ -38,6 +38,7 @@ test.each([
     ['good 0', 'failed 6', 'good 23', 'failed 68', 'good 85'],
   ],
   ['a few successes do not end a loss', '......x...', ['good 0', 'failed 6']],
+  ['a total loss begins after the last success', `......x.${'x'.repeat(15)}`, ['good 0', 'failed 6', 'failed 8']],
   ['a loss may be older than the story', `...x..x${recovery}`, ['failed 0', 'good 7']],
   ['no success is claimed while an answer is overdue', '......?..', ['good 0', 'pending 6']],
   ['an overdue answer does not end a loss', '......x?..', ['good 0', 'failed 6']],

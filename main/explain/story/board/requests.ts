@@ -10,7 +10,7 @@ const unanswered: Status = { tone: 'pending', texts: ['no answer yet', '…'] }
 
 /** A count that still grows would be out of date at once. */
 function lossStatus({ failed, ok, until }: Loss): Status {
-  if (until === undefined) return { tone: 'failed', texts: [ok > failed / 10 ? 'some fail' : 'they fail', 'fail'] }
+  if (until === undefined) return { tone: 'failed', texts: [ok > 0 ? 'some fail' : 'they fail', 'fail'] }
   const verb = failed === 1 ? 'fails' : 'fail'
   const share = ok > 0 ? [`${failed} of ${failed + ok} ${verb}`] : []
   return { tone: 'failed', texts: [...share, `${failed} ${verb}`] }

@@ -51,6 +51,7 @@ function lossesOf(traffic: SentTraffic, { from, until }: Period, now: number, ga
   const losses: Loss[] = []
   let cleanBefore = cleanCount(sentIn(from - trafficLimits.timeoutMs, from).toReversed())
   let clean = 0
+  let streak = { from, failed: 0 }
   for (const { from: sentAt, stepMs, count, result } of sentIn(from, until)) {
     if (result === 'ok') clean += count
     if (result !== 'failed') continue
@@ -61,13 +62,19 @@ function lossesOf(traffic: SentTraffic, { from, until }: Period, now: number, ga
     const ok = earlier.ok + (goesOn ? clean : 0)
     const end = Math.min(until, sentAt + count * stepMs)
     losses.push({ from: earlier.from, until: end, failed: earlier.failed + count, ok })
+    if (clean > 0) streak = { from: sentAt, failed: 0 }
+    streak.failed += count
     cleanBefore = clean = 0
   }
   if (losses.length > lossesMax) return lossesOf(traffic, { from, until }, now, 2 * gap)
   const cleanAfter = until < now ? cleanCount(sentIn(until, Math.min(now, until + recoveryMs))) : 0
   const last = losses.at(-1)
-  const isOpen = last && clean + cleanAfter < recoveredCount
-  return isOpen ? losses.with(-1, { ...last, until: undefined, ok: last.ok + clean }) : losses
+  if (!last || clean + cleanAfter >= recoveredCount) return losses
+  // Once all requests fail, the time in which only some did is a loss of its own.
+  const isTotal = clean === 0 && streak.failed >= recoveredCount && streak.failed < last.failed
+  if (!isTotal) return losses.with(-1, { ...last, until: undefined, ok: last.ok + clean })
+  const partial = { ...last, until: streak.from, failed: last.failed - streak.failed }
+  return [...losses.with(-1, partial), { ...streak, until: undefined, ok: 0 }]
 }
 
 const targetOf = ({ run: { target } }: SentTraffic): ObjectKey =>
