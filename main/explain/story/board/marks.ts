@@ -1,7 +1,7 @@
 /** Places the chapters' numbers, with an arrow from each one's recorded cause. */
 import type { BoardMark, BoardPoint, BoardRow, BoardSpan, Texts } from '../../../../preload/contract/storyboard.ts'
 import { nodeKey } from '../../observer/history/causes.ts'
-import { isHelmRecord, isUsers, type StoryEvent } from '../acts/event.ts'
+import { awaitedPodOf, isHelmRecord, isUsers, type StoryEvent } from '../acts/event.ts'
 import { who } from '../acts/phrases.ts'
 import { isDiagnosis, sawOf } from '../acts/table.ts'
 import type { Section } from '../fold/outline.ts'
@@ -93,19 +93,22 @@ export function marksOf(
     const head = section && heads.get(section)
     const acted = head && pointOf(head)
     if (!acted) continue
-    const point = { row: acted.row, time: Math.max(acted.time, earliest) }
-    earliest = point.time + apartMs
+    const time = Math.max(acted.time, earliest)
+    earliest = time + apartMs
     const source = rowOf(sourceOf(head, own, diagnoses) ?? '')
-    const isShown = source?.states.some(({ from = -Infinity }) => from <= point.time)
+    const isShown = source?.states.some(({ from = -Infinity }) => from <= time)
+    // The sentence of a wait for a pod begins with that pod, so the arrow leads from the number to the workload.
+    const isHeld = isShown && awaitedPodOf(head) !== undefined
+    const point = { row: isHeld ? source!.key : acted.row, time }
     const cause = isShown ? undefined : causeOf(head, (each) => sectionOf.has(each) && sectionOf.get(each) !== section)
     // What its own event did not lead to only happened in the same chapter.
     const effect = own.find((event) => event.causes.includes(head) && pointOf(event)?.row !== point.row)
-    const target = effect && pointOf(effect)
+    const target = isHeld ? { row: acted.row, time } : effect && pointOf(effect)
     marks.push({
       ...numbered,
       ...point,
       failed,
-      cause: isShown ? { row: source!.key, time: point.time } : cause && pointOf(cause),
+      cause: isShown && !isHeld ? { row: source!.key, time } : cause && pointOf(cause),
       saw: sawTexts(head, diagnoses),
       effects: target && target.time >= point.time ? [target] : [],
     })
