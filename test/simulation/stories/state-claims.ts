@@ -166,7 +166,8 @@ const judgeRelease: RowJudge = (text, { from }, _row, { api }) => {
 
 const judgeRequests: RowJudge = (text, { from, until }, { key, states }, { requests }) => {
   // A picture may end with the request that begins its last state.
-  const sent = requests.sentIn(Number(key.split(' ')[1]), from, Math.max(until, from + 1))
+  const isLast = !states.some((state) => state.from === until && until > from)
+  const sent = requests.sentIn(Number(key.split(' ')[1]), from, isLast ? Math.max(until, from + 1) : until)
   return faultOfRequests(
     text,
     sent,

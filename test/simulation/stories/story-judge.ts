@@ -125,7 +125,9 @@ export class StoryJudge {
       const illegibility = illegible(story.board!)
       checkOf('legibility')('its picture', illegibility.length === 0, illegibility.join(', and '))
       for (const chapter of allChapters(story)) {
-        const deltas = chapter.steps.find(({ focus }) => focus === chapter.focus)?.deltas ?? []
+        const pictured = chapter.steps.find(({ focus }) => focus === chapter.focus)
+        // The oldest deltas are dropped first, so the first that is left need not be of the object in focus.
+        const deltas = pictured && !pictured.deltasDropped ? pictured.deltas : []
         judgePicture({ lab, subject, story, at: undefined, step: { ...chapter, deltas }, check: checkOf('picture') })
       }
     }

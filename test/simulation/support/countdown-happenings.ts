@@ -23,13 +23,16 @@ const becomes =
     Boolean(holds(object)) && !holds(before)
 
 const isDeleted = becomes<KubeObject>(({ metadata }) => metadata.deletionTimestamp)
+/** A rollout or a user may delete a pod too, but only a disruption sets this condition. */
+const isEvicted: Test<Api.Pod> = (pod, before) =>
+  isDeleted(pod, before) && conditionOf(pod.status?.conditions, 'DisruptionTarget')?.status === 'True'
 const isUnknown = becomes<Api.Node>(({ status }) => conditionOf(status?.conditions, 'Ready')?.status === 'Unknown')
 const desired = ({ status }: Api.V2HorizontalPodAutoscaler): number => status?.desiredReplicas ?? 0
 
 /** For each kind, the change of an object that each label announces. */
 const changes: Readonly<Record<string, Readonly<Record<string, Test<never>>>>> = {
   Node: { NotReady: isUnknown, Unknown: isUnknown },
-  Pod: { evicted: isDeleted, stopped: becomes<Api.Pod>(({ status }) => status?.reason === 'DeadlineExceeded') },
+  Pod: { evicted: isEvicted, stopped: becomes<Api.Pod>(({ status }) => status?.reason === 'DeadlineExceeded') },
   Job: {
     deleted: isDeleted,
     fails: becomes<Api.Job>(({ status }) => status?.conditions?.some(({ reason }) => reason === 'DeadlineExceeded')),
