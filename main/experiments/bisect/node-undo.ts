@@ -5,10 +5,11 @@ import { groupBy } from '../../explain/objects/group-by.ts'
 import type { Command } from '../../explain/observer/history/command.ts'
 import type { ObservedNode } from '../../explain/observer/health/facts/cluster.ts'
 import { onNode } from '../../explain/observer/health/facts/commands.ts'
-import { isSecret } from '../../explain/observer/health/facts/file-fields.ts'
+import { isSecret } from '../../explain/observer/health/facts/file-secrets.ts'
 import { findFile, readFile } from '../../explain/observer/health/facts/files.ts'
 import { editing } from '../../explain/observer/health/history/file-history.ts'
-import { hunksOf, revertingScript } from '../../explain/observer/health/history/line-edits.ts'
+import { hunksOf } from '../../explain/observer/health/history/line-edits.ts'
+import { revertingScript } from '../../explain/observer/health/history/reverting-script.ts'
 import { revertedText } from './revert.ts'
 
 type Edit = Command['edits'][number]
@@ -31,8 +32,7 @@ export function textAfter(edit: Edit, all: readonly Command[], node: ObservedNod
 
 function writing(node: ObservedNode, path: string, text: string, current: string | undefined): ShellCommand[] {
   const hunks = hunksOf(text, current ?? '')
-  const isSecretText =
-    text.includes('PRIVATE KEY') || isSecret(hunks.flatMap(({ removed, added }) => [...removed, ...added]).join('\n'))
+  const isSecretText = isSecret(hunks.flatMap(({ removed, added }) => [...removed, ...added]).join('\n'), text)
   if (current && hunks.length > 0 && !isSecretText)
     return [editing(path, hunks, onNode(node, 'sed', '-i', ...revertingScript(hunks), path))]
   const command = { node: node.spec.name, words: ['dd', 'status=none', `of=${path}`], input: text }

@@ -5,6 +5,7 @@ import { applyJsonPatch, type JsonPatchOperation } from '../../../api/machinery/
 import type { TextMask } from '../../../api/machinery/masking/text-mask.ts'
 import { sameTemplate } from '../../../api/workloads/deployment/replicas.ts'
 import { revisionOf } from '../../../api/workloads/deployment/revision.ts'
+import { sharedEnds } from '../../../text/shared-ends.ts'
 import { onObject } from '../../objects/change-commands.ts'
 import type { ApiObject } from '../../objects/object.ts'
 import { isKind, type Snapshot } from '../snapshot.ts'
@@ -34,10 +35,7 @@ function rollback(current: ApiObject, restored: ApiObject, snapshot: Snapshot): 
 /** The words in which two texts differ, as pairs of a wrong and a right fragment. Those with most context come first. */
 function fragmentsOf(wrong: string, right: string): [string, string][] {
   const [a = [], b = []] = [wrong, right].map((text): string[] => text.match(/\w+|\W/g) ?? [])
-  const shorter = Math.min(a.length, b.length)
-  let [head, tail] = [0, 0]
-  while (head < shorter && a[head] === b[head]) head++
-  while (head + tail < shorter && a.at(-1 - tail) === b.at(-1 - tail)) tail++
+  const { head, tail } = sharedEnds(a, b)
   const cut = (words: string[], earlier: number, later: number): string =>
     words.slice(Math.max(0, head - earlier), words.length - tail + later).join('')
   return contextWords.flatMap((earlier) =>

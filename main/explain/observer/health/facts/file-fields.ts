@@ -58,7 +58,3 @@ export const fileFields: (text: string) => readonly FileField[] = memoize((text:
 /** Whether the field is `name`, an item of that list, or `name` inside another field. */
 export const isField = ({ name: own }: Pick<FileField, 'name'>, name: string): boolean =>
   `.${own.replace(/\[\d+\]/g, '')}`.endsWith(`.${name}`) || own === name
-
-/** Keys and tokens are never shown. */
-export const isSecret = (text: string): boolean =>
-  /PRIVATE KEY|key-data|\b(?:token|password|secret)["']?\s*[:=]/i.test(text)

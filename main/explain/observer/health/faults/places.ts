@@ -2,7 +2,8 @@
 import type { NodeFile, ObjectId, Suspect } from '../../../../../preload/contract/finding.ts'
 import { formatYaml } from '../../../../api/machinery/codec/yaml-format.ts'
 import type { ObservedNode } from '../facts/cluster.ts'
-import { fileFields, isField, isSecret, type FileField } from '../facts/file-fields.ts'
+import { fileFields, isField, type FileField } from '../facts/file-fields.ts'
+import { isSecret } from '../facts/file-secrets.ts'
 import { findFile, namesIn } from '../facts/files.ts'
 import { isOnHost, type Instance } from '../facts/instances.ts'
 import { isNodeFile, sourcesOf, systemObject, type Source } from '../facts/sources.ts'
@@ -59,7 +60,7 @@ function placeOf(source: Source, field: FileField): SettingPlace {
   const { target, key, text = '' } = source
   const { name, value, line } = field
   const written = text.split('\n')[line - 1]?.trim() ?? ''
-  const isShown = !isSecret(written) && value.length <= valueMax
+  const isShown = !isSecret(written, text) && value.length <= valueMax
   const shown = (what: string): string | undefined => (isShown ? what : undefined)
   const start = `${/^[^\s:=]{0,40}/.exec(written.replace(/^- +/, ''))?.[0]} …`
   if (key !== undefined) {

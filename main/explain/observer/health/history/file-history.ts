@@ -3,14 +3,15 @@ import type { Change, History, ShellCommand, Suspect } from '../../../../../prel
 import type { FileEdit } from '../../../../node/runtime/files/edit-log.ts'
 import type { ComponentRun } from '../../recording/component-runs.ts'
 import { onNode } from '../facts/commands.ts'
-import { isSecret } from '../facts/file-fields.ts'
+import { isSecret, shown } from '../facts/file-secrets.ts'
 import { editsOf, findFile, readFile } from '../facts/files.ts'
 import { isPlaced, processIdOf, runningProcess, type Instance, type PlacedInstance } from '../facts/instances.ts'
 import { isNodeFile, nodeFile, sourcesOf } from '../facts/sources.ts'
 import { code, withCause, type HealthContext, type Fault } from '../faults/fault.ts'
 import { titleOf } from '../faults/places.ts'
 import { readerOf, rereadCommands } from '../faults/reread.ts'
-import { changesOf, hunksOf, revertingScript, shown, type Hunk } from './line-edits.ts'
+import { changesOf, hunksOf, type Hunk } from './line-edits.ts'
+import { revertingScript } from './reverting-script.ts'
 import { namesChange } from '../../../../api/machinery/changed-words.ts'
 import { prose } from '../../../../text/marked-text.ts'
 
@@ -122,8 +123,7 @@ function restoring({ node }: PlacedInstance, steps: readonly Step[]): ShellComma
     [...removed, ...added].some((line) => touched.has(line)),
   )
   const restored = hunks.flatMap(({ removed }) => removed).join('\n')
-  if (hunks.length === 0 || isSecret(restored) || before.includes('PRIVATE KEY') || restored.length > restoredMax)
-    return undefined
+  if (hunks.length === 0 || isSecret(restored, before) || restored.length > restoredMax) return undefined
   return [editing(path, hunks, onNode(node, 'sed', '-i', ...revertingScript(hunks), path))]
 }
 

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
 import { fileFields } from '../facts/file-fields.ts'
-import { changesOf, hunksOf, revertingScript, shown } from './line-edits.ts'
+import { isSecret, shown } from '../facts/file-secrets.ts'
+import { changesOf, hunksOf } from './line-edits.ts'
+import { revertingScript } from './reverting-script.ts'
 
 const manifest = `spec:
   containers:
@@ -45,6 +47,36 @@ test('keys are hidden', () => {
 })
 
 test.each([
+  'DB_PASSWORD=%',
+  'DB_PASSWORD=@%',
+  'bootstrapToken: %',
+  'clientSecret: "%"',
+  '- --token=%',
+  'keys:\n- name: a\n  secret: %',
+  'client-key-dataa: %',
+  'env:\n- name: DB_PASSWORD\n  value: %',
+  'HTTPS_PROXY=http://me:%@proxy:3128',
+])('the credential in %j is hidden', (form) => {
+  const [before, after] = ['heron', 'plover'].map((word) => `${form.replace('%', word)}\n`)
+  const fields = changes(before, after).map((change) => shown(change, before + after))
+  expect(fields).toMatchObject([{ before: '(hidden)', after: '(hidden)' }])
+  expect(isSecret(hunksOf(before, after)[0].removed[0], before)).toBe(true)
+})
+
+test.each([
+  '- --token-auth-file=/etc/kubernetes/tokens.csv',
+  '- --enable-bootstrap-token-auth=true',
+  '- --tls-private-key-file=/etc/kubernetes/pki/apiserver.key',
+  '- --private-key=/etc/kubernetes/pki/sa.key',
+  'automountServiceAccountToken: false',
+  'secretName: login',
+  'key: node-role.kubernetes.io/control-plane',
+])('%j holds no credential', (line) => {
+  expect(isSecret(line)).toBe(false)
+})
+
+test.each([
+  ['a\nb\n', 'a\nx\ny\n', ['2s|.*|b|', '3,3d']],
   ['a\nb&|\nc\n', 'a\nx\nc\n', ['2s|.*|b\\&\\||']],
   ['a\nb\nc\n', 'a\nc\n', ['1s|.*|&\\nb|']],
   ['  url: https://a:6443\n', '  url: https://a:6553\n', ['1s/6553/6443/']],
