@@ -67,10 +67,12 @@ interface Password {
   readonly value: string
 }
 
+export const passwordNames = /PASS|PWD|AUTH/
+
 export function passwordsOf(pod: Stored<'Pod'>, snapshot: Snapshot): Password[] {
   return containersOf(pod).flatMap(({ container, path }) =>
     (container.env ?? []).flatMap(({ name, value = '', valueFrom }, index): Password[] => {
-      if (!/PASS|PWD|AUTH/.test(name)) return []
+      if (!passwordNames.test(name)) return []
       const { name: secret = '', key = '' } = valueFrom?.secretKeyRef ?? {}
       const source = snapshot.get('Secret', secret, pod.metadata.namespace)
       const variable = podField(pod, [...path, 'env', index], snapshot, source ? `${name}, from key ${key}` : name)

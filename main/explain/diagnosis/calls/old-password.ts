@@ -7,8 +7,9 @@ import { fieldAt, parsePath } from '../../objects/field-path.ts'
 import { referenceTo, sameReference, type ApiObject } from '../../objects/object.ts'
 import { code, kubectl, type Finding, type NextStep } from '../diagnosis.ts'
 import { changeOf } from '../history/change.ts'
+import { createdAt } from '../history/observation.ts'
 import { editsOf } from '../history/revisions.ts'
-import { containersOf } from '../pod-settings.ts'
+import { containersOf, passwordNames } from '../pod-settings.ts'
 import { present } from '../present.ts'
 import { variablesOf } from '../rules/container-inputs.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
@@ -20,6 +21,8 @@ type Explanation = Pick<Finding, 'cause' | 'suspects' | 'next' | 'checked' | 'hi
 
 interface Password {
   readonly name: string
+  /** What the container would read now. */
+  readonly text: string
   /** The key that holds it, or else the variable's name in the pod. */
   readonly field: Suspect
   /** Such as "key `word` of Secret `login`". */
@@ -30,11 +33,12 @@ interface Password {
   readonly changeSince: (time: number) => ObjectWrite | undefined
 }
 
-const passwordNames = /PASS|PWD|AUTH/
 /** The images of these databases read the variable only when they create their data directory. */
 const initialPasswords = /^(POSTGRES|MYSQL|MARIADB)_(ROOT_)?PASSWORD$/
 /** Status times have whole seconds. */
 const roundingMs = 1_000
+/** A claim that is at most this much older than its pod was created with it, and has no earlier data. */
+const sameApplyMs = 5_000
 
 function changeSince(source: ApiObject, field: string, time: number, snapshot: Snapshot): ObjectWrite | undefined {
   const path = parsePath(field)
@@ -56,7 +60,7 @@ function passwordVariables(pod: Pod, snapshot: Snapshot): Password[] {
       const readAt = Date.parse(status?.state?.running?.startedAt ?? '')
       const since = (time: number): ObjectWrite | undefined =>
         source && changeSince(source, field.field ?? '', time, snapshot)
-      return [{ name, field, place, readAt, changeSince: since }]
+      return [{ name, text: value.text, field, place, readAt, changeSince: since }]
     })
   })
 }
@@ -89,14 +93,13 @@ function storedPassword(
   mayAgree: boolean,
   snapshot: Snapshot,
 ): Explanation | undefined {
-  const createdAt = ({ metadata }: ApiObject): number => Date.parse(metadata.creationTimestamp ?? '')
   const claim = (server.spec?.volumes ?? [])
     .map((each) =>
       snapshot.get('PersistentVolumeClaim', each.persistentVolumeClaim?.claimName ?? '', server.metadata.namespace),
     )
     .find(Boolean)
   const hasChanged = password.changeSince(claim ? createdAt(claim) : password.readAt) !== undefined
-  const isOlder = claim && createdAt(claim) + 5 * roundingMs < createdAt(server)
+  const isOlder = claim && createdAt(claim) + sameApplyMs < createdAt(server)
   if (!hasChanged && !(isOlder && mayAgree)) return undefined
   const rule = prose`The database reads ${code(password.name)} only when it creates its data directory`
   return {
@@ -113,23 +116,36 @@ function storedPassword(
   }
 }
 
+function stalePassword(
+  pod: Pod,
+  passwords: readonly Password[],
+  isServer: boolean,
+  snapshot: Snapshot,
+): Explanation | undefined {
+  for (const password of passwords) {
+    const write = password.changeSince(password.readAt)
+    if (!write) continue
+    return {
+      cause: prose`${titleOf(workloadOf(pod, snapshot))} still runs with the earlier value of ${password.place}. A container reads its variables only when it starts.`,
+      suspects: [{ target: referenceTo(pod) }, password.field],
+      // A new password is intended, so the fix completes the change and does not undo it.
+      history: { change: changeOf({ ...write, edits: editsOf(write) }, undefined) },
+      next: restartStep(pod, isServer, snapshot),
+    }
+  }
+  return undefined
+}
+
 /** `cause` follows the sentence about the refused login. `agree`: both pods' specs now give the same password. */
 export function oldPassword(client: Pod, server: Pod, agree: boolean, snapshot: Snapshot): Explanation | undefined {
-  const expected = passwordVariables(server, snapshot)
+  const [sent, expected] = [passwordVariables(client, snapshot), passwordVariables(server, snapshot)]
+  const shared = sent.filter(({ text }) => expected.some((each) => each.text === text))
   const initial = expected.find(({ name }) => initialPasswords.test(name))
-  const stored = initial && storedPassword(server, initial, agree, snapshot)
-  if (stored) return stored
-  for (const pod of [server, client])
-    for (const password of pod === server ? expected : passwordVariables(client, snapshot)) {
-      const write = password.changeSince(password.readAt)
-      if (!write) continue
-      return {
-        cause: prose`${titleOf(workloadOf(pod, snapshot))} still runs with the earlier value of ${password.place}. A container reads its variables only when it starts.`,
-        suspects: [{ target: referenceTo(pod) }, password.field],
-        // A new password is intended, so the fix completes the change and does not undo it.
-        history: { change: changeOf({ ...write, edits: editsOf(write) }, undefined) },
-        next: restartStep(pod, pod === server, snapshot),
-      }
-    }
-  return undefined
+  return (
+    // A server that refuses the earlier password may have been given the new one while it ran, as with ALTER USER.
+    stalePassword(client, shared, false, snapshot) ??
+    (initial && storedPassword(server, initial, agree, snapshot)) ??
+    stalePassword(server, expected, true, snapshot) ??
+    stalePassword(client, sent, false, snapshot)
+  )
 }
