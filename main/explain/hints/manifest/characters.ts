@@ -3,7 +3,7 @@ import type { Document } from './document.ts'
 import type { Mistake } from './mistake.ts'
 import { isContent, outlineOf, valueColumn } from './outline.ts'
 import { lineRange, lineStart } from './ranges.ts'
-import { costOf, editsTo, fixTo, schemaCost, withLines } from './trial.ts'
+import { compareCosts, costOf, editsTo, fixTo, noCost, schemaCost, withLines, type Cost } from './trial.ts'
 
 const tabWidths = [2, 4, 8, 6, 1, 10, 12, 0]
 const harmTrialsMax = 8
@@ -41,14 +41,15 @@ export function typographicQuotes(document: Document): Mistake | undefined {
   const straight = rewritten(document, straightened)
   const changed = changedLines(document, straight)
   if (changed.length === 0) return undefined
-  const result = withLines(document, straight)
-  const [before, cost] = [costOf(document), costOf(result)]
-  if (cost > before) return undefined
-  const isHarmful = (at: number): boolean => costOf(withLines(document, straight.with(at, document.lines[at]!))) > cost
-  const line = (cost < before ? changed.slice(0, harmTrialsMax).find(isHarmful) : undefined) ?? changed[0]!
+  const cost = costOf(withLines(document, straight))
+  const gain = compareCosts(costOf(document), cost)
+  if (gain < 0) return undefined
+  const isHarmful = (at: number): boolean =>
+    compareCosts(costOf(withLines(document, straight.with(at, document.lines[at]!))), cost) > 0
+  const line = (gain > 0 ? changed.slice(0, harmTrialsMax).find(isHarmful) : undefined) ?? changed[0]!
   const text = 'typographic quotes count as part of the text. Type straight quotes instead'
   const fix = fixTo(document, straight, 'Use straight quotes')
-  return { ...mistakeAt(document, straight, line, text), fix, level: cost < before ? undefined : 'remark' }
+  return { ...mistakeAt(document, straight, line, text), fix, level: gain > 0 ? undefined : 'remark' }
 }
 
 export function noBreakSpaces(document: Document): Mistake | undefined {
@@ -58,11 +59,11 @@ export function noBreakSpaces(document: Document): Mistake | undefined {
   )
   const [line] = changedLines(document, plain)
   if (line === undefined) return undefined
-  const [before, cost] = [costOf(document), costOf(withLines(document, plain))]
-  if (cost > before) return undefined
+  const gain = compareCosts(costOf(document), costOf(withLines(document, plain)))
+  if (gain < 0) return undefined
   const text = 'this line has a no-break space. Replace it with an ordinary space'
   const fix = fixTo(document, plain, 'Use ordinary spaces')
-  return { ...mistakeAt(document, plain, line, text), fix, level: cost < before ? undefined : 'remark' }
+  return { ...mistakeAt(document, plain, line, text), fix, level: gain > 0 ? undefined : 'remark' }
 }
 
 /** Finds the tab at a syntax error, and the width of a tab that makes the document fit best. */
@@ -79,15 +80,16 @@ export function tabs(document: Document, errorLine: number): Mistake | undefined
         : line,
     )
   // Another syntax error hides the schema, but not in the lines above it.
-  const costAbove = (result: Document): number =>
-    result.errorLine === undefined ? 0 : schemaCost(withLines(result, result.lines.slice(0, result.errorLine)))
+  const costAbove = (result: Document): Cost =>
+    result.errorLine === undefined ? noCost : schemaCost(withLines(result, result.lines.slice(0, result.errorLine)))
   const [best] = tabWidths
     .map((width) => withLines(document, spaced(width)))
     .map((result) => ({ result, cost: costOf(result), above: costAbove(result) }))
-    .sort((a, b) => a.cost - b.cost || a.above - b.above)
+    .sort((a, b) => compareCosts(a.cost, b.cost) || compareCosts(a.above, b.above))
   const after = best!.result.lines
   const text = 'this line is indented with a tab, which YAML does not allow. Use spaces instead'
-  const fix = best!.cost < costOf(document) ? fixTo(document, after, 'Replace tabs with spaces') : undefined
+  const fix =
+    compareCosts(best!.cost, costOf(document)) < 0 ? fixTo(document, after, 'Replace tabs with spaces') : undefined
   return { ...mistakeAt(document, after, errorLine, text), fix }
 }
 

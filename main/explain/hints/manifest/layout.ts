@@ -11,7 +11,19 @@ import { shownField } from './field-names.ts'
 import type { Mistake } from './mistake.ts'
 import { indentOf, isContent, isKeyLine, outlineOf } from './outline.ts'
 import { lineRange } from './ranges.ts'
-import { costOf, costs, editsTo, problemsIn, schemaCost, withLines } from './trial.ts'
+import {
+  byFields,
+  compareCosts,
+  compareProblems,
+  costOf,
+  editsTo,
+  invalidFlaws,
+  noCost,
+  problemsIn,
+  schemaCost,
+  withLines,
+  type Cost,
+} from './trial.ts'
 
 interface Edit {
   readonly line: number
@@ -148,10 +160,15 @@ const stepsIn = (lines: readonly string[]): number[] =>
 interface Candidate {
   readonly edit: Edit
   /** The excerpt's, after the edit. */
-  readonly cost: number
+  readonly cost: Cost
   /** Decides between equal costs, and lower is better. */
-  readonly rank: number
+  readonly rank: Parameters<typeof compareRanks>[0]
 }
+
+/** In this order: fields that do not become text, even indentation, a small edit, and the error's line. */
+const compareRanks = byFields('fieldsLost', 'misread', 'uneven', 'size', 'elsewhere')
+const compareCandidates = (a: Candidate, b: Candidate): number =>
+  compareCosts(a.cost, b.cost) || compareRanks(a.rank, b.rank)
 
 /** Finds the edits that leave no problem of their own in the excerpt, the best first. */
 function promisingEdits(document: Document, near: number): Candidate[] {
@@ -188,22 +205,22 @@ function promisingEdits(document: Document, near: number): Candidate[] {
         return at === near || at === line || !faulty.has(at) || (reaches(edit, at) && !isOwnMistake(problem))
       }
       if (problems.some(isLeft)) continue
-      // In this order: fields that do not become text, even indentation, a small edit, and the error's line.
       const entries = entriesIn(result)
       const isKey = entries.some((entry) => entry.keyNode && kept[entry.line] === line)
       const fields = entries.filter(({ isField }) => isField).length
       const misread = followsText(line) ? Boolean(edit.isPunctuation) && isKey : !edit.isPunctuation && !isKey
       const uneven = after.filter((each) => indentOf(each) % 2 === 1).length
       const unusual = stepsIn(after).filter((step) => step !== usualStep).length
-      const rank =
-        -fields * 1e9 +
-        Number(misread && !isItem(lines[line]!)) * 1e8 +
-        (uneven + unusual) * 1e6 +
-        edit.count * 2 +
-        Number(line !== near)
+      const rank = {
+        fieldsLost: -fields,
+        misread: Number(misread && !isItem(lines[line]!)),
+        uneven: uneven + unusual,
+        size: edit.count,
+        elsewhere: Number(line !== near),
+      }
       found.push({ edit, cost: schemaCost(result), rank })
     }
-  return found.sort((a, b) => a.cost - b.cost || a.rank - b.rank)
+  return found.sort(compareCandidates)
 }
 
 interface Repair extends Candidate {
@@ -241,21 +258,26 @@ function possibleParents(lines: readonly string[], line: number, repairs: readon
 function bestRepairs(document: Document, near: number): Repair[] {
   const before = costOf(document)
   const repairs: Repair[] = []
-  let problemsMax = Infinity
+  let parsed: Cost | undefined
   for (const { edit, cost: local, rank } of promisingEdits(document, near).slice(0, wholeTrialsMax)) {
-    const problems = Math.floor(local / costs.problem)
-    if (problems > problemsMax) break
+    if (parsed && compareProblems(local, parsed) > 0) break
     const lines = document.lines.map((line, at) => (reaches(edit, at) ? edit.change(line) : line))
     const result = withLines(document, lines)
     const cost = costOf(result)
     // An edit that only trades one validation error for another explains nothing.
-    if (cost > before - costs.invalid || (before < costs.problem && cost >= costs.invalid)) continue
-    if (result.errorLine === undefined) problemsMax = problems
+    if (compareCosts({ ...cost, flaws: cost.flaws + invalidFlaws }, before) > 0) continue
+    if (compareProblems(before, noCost) === 0 && cost.flaws >= invalidFlaws) continue
+    if (result.errorLine === undefined) parsed = local
     // A later syntax error hides the schema, so the excerpt's cost counts instead.
-    repairs.push({ edit, result, rank, cost: result.errorLine === undefined ? cost : cost + local })
+    repairs.push({
+      edit,
+      result,
+      rank,
+      cost: result.errorLine === undefined ? cost : { ...local, syntax: cost.syntax },
+    })
   }
-  const [best] = repairs.toSorted((a, b) => a.cost - b.cost || a.rank - b.rank)
-  return repairs.filter(({ cost, rank }) => cost === best?.cost && rank === best.rank)
+  const [best] = repairs.toSorted(compareCandidates)
+  return repairs.filter((each) => compareCandidates(each, best!) === 0)
 }
 
 export function layoutMistake(document: Document, near: number): Mistake | undefined {

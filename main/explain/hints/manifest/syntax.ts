@@ -7,7 +7,7 @@ import type { LayoutSearch } from './layout.ts'
 import type { Mistake } from './mistake.ts'
 import { closers, isContent, isQuote, outlineOf, type Opening } from './outline.ts'
 import { lineRange, lineStart } from './ranges.ts'
-import { costOf, fixTo, withLines } from './trial.ts'
+import { compareCosts, costOf, fixTo, withLines } from './trial.ts'
 
 const atLine = (document: Document, line: number, text: Prose): Mistake => ({
   type: 'syntax',
@@ -49,11 +49,11 @@ function notClosed(document: Document, opening: Opening, text: Prose): Mistake {
     .map((lines) => withLines(document, lines))
     .filter(({ errorLine }) => (errorLine ?? Infinity) > due)
     .map((result) => ({ result, cost: costOf(result) }))
-    .sort((a, b) => a.cost - b.cost)
+    .sort((a, b) => compareCosts(a.cost, b.cost))
   const mistake = { ...atLine(document, line, text), from: lineStart(document, line) + column }
   if (!best) return mistake
   const fix = fixTo(document, best.result.lines, prose`Add the closing ${code(closers[character]!)}`)
-  const isOnly = second?.cost !== best.cost || !isQuote(character)
+  const isOnly = !second || compareCosts(second.cost, best.cost) !== 0 || !isQuote(character)
   return isOnly ? { ...mistake, fix } : { ...mistake, guess: fix.edits }
 }
 

@@ -2,6 +2,7 @@
 import type { ManifestFix, TextEdit } from '../../../../preload/contract/manifest-check.ts'
 import { DecodeError } from '../../../api/machinery/codec/json.ts'
 import type { Prose } from '../../../text/marked-text.ts'
+import { sharedEnds } from '../../../text/shared-ends.ts'
 import { validationErrors } from '../base/validation.ts'
 import { examine, objectsIn, type Document, type SchemaViolation } from './document.ts'
 import { lineStart } from './ranges.ts'
@@ -12,9 +13,30 @@ export const withLines = ({ kinds, start }: Document, lines: readonly string[]):
 export const problemsIn = (document: Document): SchemaViolation[] =>
   objectsIn(document).flatMap(({ problems }) => problems)
 
-/** What each fault adds to a document's cost. Wrong indentation often leaves a key without a value. */
-export const costs = { syntax: 1e12, lineAfterSyntax: 1e6, noKind: 100_000, problem: 100, invalid: 2, empty: 1 }
+/** How badly a document fits its schema. */
+export interface Cost {
+  /** Minus the line of the syntax error, because a later one is better. It is -Infinity without one. */
+  readonly syntax: number
+  readonly withoutKind: number
+  readonly problems: number
+  /** One for each key without a value, which wrong indentation often leaves, and `invalidFlaws` for each invalid field. */
+  readonly flaws: number
+}
+
+export const invalidFlaws = 2
 const invalidCountedMax = 40
+
+/** Makes a comparison in which the first of the fields that differs decides, and lower comes first. */
+export const byFields =
+  <K extends string>(...fields: K[]) =>
+  (a: Record<K, number>, b: Record<K, number>): number => {
+    const field = fields.find((each) => a[each] !== b[each])
+    return field ? a[field] - b[field] : 0
+  }
+
+export const compareProblems = byFields('syntax', 'withoutKind', 'problems')
+export const compareCosts = byFields('syntax', 'withoutKind', 'problems', 'flaws')
+export const noCost: Cost = { syntax: -Infinity, withoutKind: 0, problems: 0, flaws: 0 }
 
 function invalidCount({ resource, value }: Document): number {
   try {
@@ -25,20 +47,24 @@ function invalidCount({ resource, value }: Document): number {
   }
 }
 
-/** Scores how well a document fits its schema, and lower is better. A later syntax error is better than an early one. */
-export function schemaCost(document: Document): number {
-  if (document.errorLine !== undefined) return costs.syntax - costs.lineAfterSyntax * document.errorLine
-  let cost = 0
+export function schemaCost(document: Document): Cost {
+  if (document.errorLine !== undefined) return { ...noCost, syntax: -document.errorLine }
+  const cost = { ...noCost }
   for (const { resource, problems, entries } of objectsIn(document)) {
-    cost += costs.empty * entries.filter(({ node }) => node.kind === 'plain' && node.text === '').length
-    cost += resource ? costs.problem * problems.length : costs.noKind
+    cost.flaws += entries.filter(({ node }) => node.kind === 'plain' && node.text === '').length
+    if (resource) cost.problems += problems.length
+    else cost.withoutKind++
   }
   return cost
 }
 
 /** Like `schemaCost`, with the API server's validation. */
-export function costOf(document: Document): number {
-  return objectsIn(document).reduce((cost, each) => cost + costs.invalid * invalidCount(each), schemaCost(document))
+export function costOf(document: Document): Cost {
+  const cost = schemaCost(document)
+  return {
+    ...cost,
+    flaws: objectsIn(document).reduce((sum, each) => sum + invalidFlaws * invalidCount(each), cost.flaws),
+  }
 }
 
 /** Finds the smallest edit of each changed line. The number of lines must be the same. */
@@ -46,10 +72,7 @@ export function editsTo(document: Document, lines: readonly string[]): TextEdit[
   return lines.flatMap((after, line) => {
     const before = document.lines[line] ?? ''
     if (before === after) return []
-    const shared = Math.min(before.length, after.length)
-    let [head, tail] = [0, 0]
-    while (head < shared && before[head] === after[head]) head++
-    while (head + tail < shared && before.at(-1 - tail) === after.at(-1 - tail)) tail++
+    const { head, tail } = sharedEnds(before, after)
     const start = lineStart(document, line)
     return { from: start + head, to: start + before.length - tail, insert: after.slice(head, after.length - tail) }
   })
