@@ -1,7 +1,9 @@
 import { noHints, type Hint, type HintState } from '../../../preload/contract/hints.ts'
 import type { Assumed } from '../../node/runtime/placeholder-assumptions.ts'
 import type { Snapshot } from '../diagnosis/snapshot.ts'
-import { logLines, mayNeedHint, type FinishedLine, type HintedCluster } from './line-log.ts'
+import type { HintedCluster } from './hinted-cluster.ts'
+import { logLines, type FinishedLine } from './line-log.ts'
+import { mayNeedHint } from './needs-hint.ts'
 
 const recentMax = 50
 /** A hint shares the cluster's thread, so it waits until the next prompt has been sent. */

@@ -1,6 +1,6 @@
 import type { Snapshot } from '../diagnosis/snapshot.ts'
 import { ClusterState } from './base/cluster-state.ts'
-import type { HintedCluster } from './line-log.ts'
+import type { HintedCluster } from './hinted-cluster.ts'
 
 export function clusterStateOf(cluster: HintedCluster, snapshot: Snapshot): ClusterState {
   const machines = [...cluster.nodes.values()].map(({ spec }) => ({

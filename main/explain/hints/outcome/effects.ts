@@ -4,12 +4,11 @@ import { noScheduleEvictsNothing } from '../../../api/kinds/core/cluster/node-un
 import { unaffectedBy } from '../../../api/kinds/unaffected.ts'
 import { matchesSelector, selectorFromSet } from '../../../api/machinery/labels.ts'
 import { controllerOf, type KubeObject } from '../../../api/machinery/object.ts'
-import { isPodReady } from '../../../api/machinery/pod.ts'
+import { isPodActive, isPodReady } from '../../../api/machinery/pod.ts'
 import { prose, type Prose } from '../../../text/marked-text.ts'
 import { valueAt } from '../../objects/field-path.ts'
 import { isSystemNamespace } from '../../objects/workloads.ts'
 import { code, plain, type Advice } from '../base/advice.ts'
-import type { ClusterState } from '../base/cluster-state.ts'
 import { workloadOf } from '../base/owners.ts'
 import type { Write } from '../base/scene.ts'
 import type { KubectlRun } from '../kubectl/run.ts'
@@ -18,19 +17,11 @@ import { objectOf } from '../base/resource-objects.ts'
 
 type EffectRule = (write: Write, run: KubectlRun) => Prose | undefined
 
-const isLive = ({ metadata, status }: Pod): boolean =>
-  !metadata.deletionTimestamp && status?.phase !== 'Succeeded' && status?.phase !== 'Failed'
-
-function workloadText(cluster: ClusterState, pod: KubeObject): Prose | undefined {
-  const workload = workloadOf(cluster, pod)
-  return workload && prose`${plain(workload.resource.kind)} ${code(workload.name)}`
-}
-
 /** Reports a pod without a controller, whose new labels put it among one workload's pods in a Service. */
 const strayPod: EffectRule = ({ resource, before, after }, { cluster }) => {
   const { name, namespace = '' } = after.metadata
   const pod = resource.kind === 'Pod' ? cluster.snapshot.get('Pod', name, namespace) : undefined
-  if (!pod || !isLive(pod) || controllerOf(pod)) return undefined
+  if (!pod || !isPodActive(pod) || controllerOf(pod)) return undefined
   return firstOf(cluster.snapshot.list('Service', namespace), ({ metadata, spec }) => {
     const labels = spec?.type === 'ExternalName' ? {} : (spec?.selector ?? {})
     const selector = selectorFromSet(labels)
@@ -39,10 +30,11 @@ const strayPod: EffectRule = ({ resource, before, after }, { cluster }) => {
     if (added === undefined || !selects(after)) return undefined
     const others = cluster.snapshot
       .list('Pod', namespace)
-      .filter((each) => each.metadata.name !== name && isLive(each) && selects(each))
-    const [workload, ...more] = new Set(others.map((each) => workloadText(cluster, each)))
-    if (!workload || more.length > 0) return undefined
-    return prose`Service ${code(metadata.name)} now selects Pod ${code(name)} as well as the pods of ${workload}. To keep the pod out of the Service, remove its label ${code(added)}`
+      .filter((each) => each.metadata.name !== name && isPodActive(each) && selects(each))
+    const [workload, ...more] = others.map((each) => workloadOf(cluster, each))
+    if (!workload || more.some((each) => each?.resource.kind !== workload.resource.kind || each.name !== workload.name))
+      return undefined
+    return prose`Service ${code(metadata.name)} now selects Pod ${code(name)} as well as the pods of ${plain(workload.resource.kind)} ${code(workload.name)}. To keep the pod out of the Service, remove its label ${code(added)}`
   })
 }
 
