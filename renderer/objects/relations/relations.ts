@@ -8,13 +8,12 @@ import {
 import { typeOf, type ObjectReader } from '../../../main/explain/objects/relations/object-reader.ts'
 import { dependentsOf, findOwner, ownedTypesOf, ownersOf } from './ownership.ts'
 import { podOf, templatePathOf } from '../../../main/explain/objects/relations/pod-template.ts'
+import { nearMisses, type NearMiss } from '../../../main/explain/objects/relations/selector-search.ts'
 import {
   labelQueryOf,
   matchesQuery,
-  nearMisses,
   selectorTypesOf,
   type LabelQuery,
-  type NearMiss,
 } from '../../../main/explain/objects/relations/selectors.ts'
 import { crossesNamespaces, userTypesOf, usesOf, type Use } from '../../../main/explain/objects/relations/uses.ts'
 

@@ -5,6 +5,7 @@ import { isHeadless } from '../../../api/kinds/discovery/service-endpoints.ts'
 import { targetPortOf } from '../../../api/machinery/pod.ts'
 import { prose } from '../../../text/marked-text.ts'
 import { groupBy } from '../../objects/group-by.ts'
+import { perObject } from '../../objects/memo.ts'
 import { referenceTo } from '../../objects/object.ts'
 import { imageOf, sharedLabel } from '../calls/backends.ts'
 import { podNamed } from '../calls/call.ts'
@@ -26,17 +27,13 @@ const startsMs = 45_000
 
 const gapCodes = { 'other-ports': 'wrong-port', 'other-address': 'wrong-address', 'no-ports': 'refused' } as const
 
-const byService = new WeakMap<readonly ClosedEndpoint[], Map<string, ClosedEndpoint[]>>()
+const byService = perObject((all: readonly ClosedEndpoint[]) =>
+  groupBy(all, ({ pod, service }) => [`${pod.namespace}/${service}`]),
+)
 
 function closedEndpointsOf({ metadata }: Service, snapshot: Snapshot): readonly ClosedEndpoint[] {
   const all = snapshot.sources.evidence()?.closedEndpoints
-  if (!all?.length) return []
-  if (!byService.has(all))
-    byService.set(
-      all,
-      groupBy(all, (each) => [`${each.pod.namespace}/${each.service}`]),
-    )
-  return byService.get(all)?.get(`${metadata.namespace}/${metadata.name}`) ?? []
+  return (all && byService(all).get(`${metadata.namespace}/${metadata.name}`)) ?? []
 }
 
 const callsTo = ({ address }: ClosedEndpoint, snapshot: Snapshot): FailingCall[] =>
@@ -110,15 +107,14 @@ export function diagnoseClosedEndpoint(service: Service, context: Context): Rule
 
 function explain(closed: ClosedEndpoint, service: Service, { snapshot, diagnose }: Context): RuleResult {
   const { address, port, listening, since, openIn = '' } = closed
-  const { namespace } = closed.pod
-  const isReal = (name: string): boolean =>
-    !snapshot.sources.lab()?.placeholders.some((each) => each.namespace === namespace && each.pod === name)
-  const [pod, open] = [podNamed(snapshot, closed.pod), snapshot.get('Pod', openIn, namespace)]
+  const [pod, open] = [podNamed(snapshot, closed.pod), snapshot.get('Pod', openIn, closed.pod.namespace)]
   if (!pod || pod.metadata.deletionTimestamp || !condition(pod, 'Ready', 'True')) return undefined
   const workload = workloadOf(pod, snapshot)
-  // A port that no pod serves may be unused, and the clients of a headless Service choose their pod.
-  const isOdd = open && workloadOf(open, snapshot) !== workload && service.spec?.clusterIP !== 'None' && isReal(openIn)
-  if (!isOdd || !isReal(pod.metadata.name) || snapshot.now() - since < startsMs) return undefined
+  // A port that no other workload serves may be unused, and the clients of a headless Service choose their pod.
+  if (!open || workloadOf(open, snapshot) === workload || isHeadless(service)) return undefined
+  const hasPlaceholder = (each: Pod): boolean =>
+    runsPlaceholder(each, snapshot) || runsPlaceholder(each, snapshot, each.spec?.initContainers)
+  if ([pod, open].some(hasPlaceholder) || snapshot.now() - since < startsMs) return undefined
   const isTarget = service.spec?.ports?.some(({ targetPort }) => typeof targetPort === 'string' || targetPort === port)
   const gap = listenerGap(listening, { protocol: 'tcp', address, port })
   if (!gap || !isTarget || !snapshot.podsOf(service).includes(pod) || diagnose(pod)) return undefined

@@ -2,7 +2,7 @@
 import { selectorFromSet } from '../../../api/machinery/labels.ts'
 import { selectsPodsOf } from '../../objects/relations/future-pods.ts'
 import { groupOf, type ApiObject } from '../../objects/object.ts'
-import { nearestMiss } from '../../objects/relations/selectors.ts'
+import { nearestMiss } from '../../objects/relations/selector-search.ts'
 import { condition } from '../diagnosis.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
 

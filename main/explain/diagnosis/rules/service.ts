@@ -5,7 +5,7 @@ import { prose, type Prose } from '../../../text/marked-text.ts'
 import { memo } from '../../objects/memo.ts'
 import type { ApiObject } from '../../objects/object.ts'
 import { selectsPodsOf } from '../../objects/relations/future-pods.ts'
-import { nearestMiss } from '../../objects/relations/selectors.ts'
+import { nearestMiss } from '../../objects/relations/selector-search.ts'
 import { causedByComponent } from '../component-cause.ts'
 import {
   causedBy,

@@ -15,7 +15,7 @@ import {
   type PodState,
   type SelectedPod,
 } from '../../candidates/service-pods.ts'
-import { nearMisses } from '../../../../main/explain/objects/relations/selectors.ts'
+import { nearMisses } from '../../../../main/explain/objects/relations/selector-search.ts'
 import type { Fault, ServiceFacts } from './service-facts.ts'
 import type { PortTraffic } from './traffic.ts'
 

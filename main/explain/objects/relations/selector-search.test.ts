@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { parseSelector } from '../../../api/machinery/labels.ts'
-import { nearestMiss, nearMisses, selectedBy } from './selectors.ts'
+import { nearestMiss, nearMisses, selectedBy } from './selector-search.ts'
 
 const pods = Array.from({ length: 400 }, (_, index) => ({
   apiVersion: 'v1',
