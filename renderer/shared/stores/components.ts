@@ -59,14 +59,17 @@ export const useComponents = defineStore('components', () => {
       { process, machines: lab.named(process).map(({ machine }) => machine), state: 'running', summary: 'running' },
     ]
   }
-  const instances = new Map(
-    componentNames.map((name) => [
-      name,
-      computed(() => (view.value?.instances[name] ?? running(name)).flatMap(expand)),
-    ]),
-  )
-  const instancesOf = (name: ComponentName): readonly ComponentInstance[] => instances.get(name)!.value
   const assembly = computed(() => latest.value?.assembly)
+  function listInstances(name: ComponentName): ComponentInstance[] {
+    const surveyed = (view.value?.instances[name] ?? running(name)).flatMap(expand)
+    if (!isPast.value || !assembly.value?.byHand) return surveyed
+    // An instance that is started by hand exists from its process's start, which the last survey may precede.
+    const known = new Set(surveyed.map(({ machine }) => machine))
+    const started = running(name).flatMap(expand)
+    return [...surveyed, ...started.filter(({ machine }) => !known.has(machine))]
+  }
+  const instances = new Map(componentNames.map((name) => [name, computed(() => listInstances(name))]))
+  const instancesOf = (name: ComponentName): readonly ComponentInstance[] => instances.get(name)!.value
   const hasApi = computed(() => instancesOf('api-server').some(({ state }) => state === 'running'))
   watch([hasApi, () => lab.isStarting], ([has, isStarting]) => (has || !isStarting) && retryListsNow())
   return {

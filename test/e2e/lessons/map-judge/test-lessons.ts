@@ -19,8 +19,6 @@ import { LessonPlayer, type Scene } from './play-lesson.ts'
 const partCount = 3
 /** Its cluster has only etcd, so its chapters name no object. Only their colours are judged. */
 const withoutObjects = 'tour/build-1-etcd'
-/** Known misses: in a cluster built by hand, the chapter that starts a node's agent does not show it as working. */
-const stillFailing = ['tour/build-4-runtime', 'tour/build-5-kubelet', 'tour/build-8-pod-network']
 const results = join(root, 'test-results/map-judge')
 
 /** Each lesson must have claims, and one of each type in `expected`, so that the judge cannot pass by finding none. */
@@ -67,7 +65,7 @@ export function testLessons(ids: readonly string[], expected: readonly Claim['ty
 
 /** Plays a part of the tours, so that the parts can run side by side. CI plays one tour of each part. */
 export function testTours(part: number): void {
-  const tours = builtInIds().filter((id) => id.startsWith('tour/') && id !== guideId && !stillFailing.includes(id))
+  const tours = builtInIds().filter((id) => id.startsWith('tour/') && id !== guideId)
   const ids = tours.filter((_, index) => index % partCount === part - 1)
   testLessons(sampleLessons(ids, 1))
 }
