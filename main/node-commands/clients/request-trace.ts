@@ -24,9 +24,9 @@ export interface LocalStep {
   /** An ID shared by all steps of one command invocation. */
   readonly session: string
   readonly commandId: string | undefined
-  /** Steps with the same title are merged. */
+  /** Steps with the same title are merged. The trace keeps it, so it must be short. */
   readonly title: string
-  /** The trace keeps it, so it must be short. */
+  /** It must be short too. */
   readonly sentence: Prose
   readonly failed?: boolean
   /** What the whole command has achieved with this step. */
@@ -35,8 +35,8 @@ export interface LocalStep {
 
 /** Records a local step in the trace, for the command's story. */
 export function traceLocalStep({ trace }: Kernel, machine: string, step: LocalStep): void {
-  const { command, session, commandId, failed = false, result } = step
-  const [client, title] = [command.split(' ')[0]!, shortText(step.title, 80)]
+  const { command, session, commandId, title, failed = false, result } = step
+  const client = command.split(' ')[0]!
   const attributes = {
     user: true,
     command,

@@ -145,8 +145,12 @@ export const usePlayer = defineStore('player', () => {
     stage.value = undefined
   }
 
+  /** The command whose line is being read. A story that is opened meanwhile takes its place. */
+  let awaitedLine: CommandSummary | undefined
+
   /** Opens a story on the map, at its first chapter or at `key`. */
   function open(id: string | undefined, key?: string, picture = firstPicture.value): void {
+    awaitedLine = undefined
     // The map needs the room.
     if (!hasPanel.value) navigation.clear()
     navigation.open(placeOfPicture(picture))
@@ -158,8 +162,9 @@ export const usePlayer = defineStore('player', () => {
   /** Opens the story that stands for the line in which `command` was typed. */
   async function openLine(command: CommandSummary): Promise<void> {
     const isAlone = lineOf(command, commands.begun).length === 1
+    awaitedLine = command
     const story = isAlone ? undefined : storyOfLine(await readLineParts(command))
-    open((story ?? command).id)
+    if (awaitedLine === command) open((story ?? command).id)
   }
 
   function byHand<A extends unknown[]>(act: (...parameters: A) => unknown): (...parameters: A) => void {

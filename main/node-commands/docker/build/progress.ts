@@ -41,7 +41,8 @@ export class Progress {
       commandId: commandOf(context),
     }
     this.#explain = (sentence, outcome) => {
-      if (context.actor === 'user') traceLocalStep(kernel, name, { ...run, title: this.#title, sentence, ...outcome })
+      const title = excerpt(this.#title, stepLengthMax)
+      if (context.actor === 'user') traceLocalStep(kernel, name, { ...run, title, sentence, ...outcome })
     }
     this.#podman = engine.name === 'podman'
     this.#write = (text) => void (flag('quiet') || context.write(this.#podman ? 1 : 2, text))
