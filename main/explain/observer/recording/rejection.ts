@@ -7,7 +7,7 @@ import type { Attributes } from '../../../control-plane/apiserver/authz/attribut
 import type { RequestRecord } from '../../../control-plane/apiserver/pipeline/request-record.ts'
 import { shortText } from '../../../kernel/short-text.ts'
 import type { Rejection } from '../history/request-facts.ts'
-import { causeName, causeOfCode, causeWord, statusCause, wholeCause, type Cause } from './status-cause.ts'
+import { causeName, causeOfCode, causeWord, statusCause, wholeCause, type StatusCause } from './status-cause.ts'
 
 const textMax = 600
 
@@ -37,7 +37,7 @@ const refusalDetail = (error: string): string =>
   shortText(error.replace(/^.*? (is forbidden|denied( the)? request): /s, ''), textMax).replace(/\.$/, '')
 
 /** The stage that refused the request. Without a cause of its own, the Status gives it. */
-function refuserOf(record: RequestRecord, code: number): readonly [by: string, cause?: Cause] {
+function refuserOf(record: RequestRecord, code: number): readonly [by: string, cause?: StatusCause] {
   const { attributes, authorizationResult: result, user, error } = record
   if (record.authenticationError !== undefined) return ['Authentication', causeOfCode(401)]
   if (code === 403 && user && !result)

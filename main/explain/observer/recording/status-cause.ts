@@ -7,7 +7,7 @@ import type { Rejection } from '../history/request-facts.ts'
 import { builtInKinds } from '../../../api/kinds/registry.ts'
 import { code, joined, literal, prose, type Prose } from '../../../text/marked-text.ts'
 
-export type Cause = Pick<Rejection, 'type' | 'cause' | 'standsAlone' | 'message' | 'name'>
+export type StatusCause = Pick<Rejection, 'type' | 'cause' | 'standsAlone' | 'message' | 'name'>
 
 const fieldsShown = 3
 const wordMax = 100
@@ -17,8 +17,12 @@ export const causeName = (text: string): Prose => code(shortText(text, wordMax))
 export const causeWord = (text: string): Prose => literal(shortText(text, wordMax))
 
 /** Makes a cause that names its own subject. */
-export const wholeCause = (cause: Prose, type: Cause['type'] = 'other'): Cause => ({ type, cause, standsAlone: true })
-const errorCause = (message: string): Cause => ({ type: 'other', cause: 'of an error', message })
+export const wholeCause = (cause: Prose, type: StatusCause['type'] = 'other'): StatusCause => ({
+  type,
+  cause,
+  standsAlone: true,
+})
+const errorCause = (message: string): StatusCause => ({ type: 'other', cause: 'of an error', message })
 
 const causesByCode: Readonly<Record<number, string>> = {
   401: 'authentication failed',
@@ -26,14 +30,14 @@ const causesByCode: Readonly<Record<number, string>> = {
   429: 'a rate limit or a disruption budget does not allow it now',
 }
 
-export const causeOfCode = (status: number): Cause => ({
+export const causeOfCode = (status: number): StatusCause => ({
   type: 'other',
   cause: causesByCode[status] ?? 'it could not be completed',
   standsAlone: status === 403 || status === 429,
 })
 
 /** Why a request that was authorized failed. */
-export function statusCause({ attributes, unserved, failure, error }: RequestRecord, status: number): Cause {
+export function statusCause({ attributes, unserved, failure, error }: RequestRecord, status: number): StatusCause {
   const general = causeOfCode(status)
   if (failure?.budget) {
     const { name, needs, has } = failure.budget
@@ -104,7 +108,7 @@ const placeText = ({ namespace, resource }: Attributes): Prose =>
 const objectText = ({ kind: resource, group, name }: RequestFailure): Prose =>
   prose`${builtInKinds.find((each) => each.plural === resource && each.group === group)?.kind ?? causeWord(resource)} ${causeName(name)}`
 
-function missingCause(failure: RequestFailure, attributes: Attributes): Cause | undefined {
+function missingCause(failure: RequestFailure, attributes: Attributes): StatusCause | undefined {
   const { kind, name } = failure
   if (!name) return undefined
   if (kind === 'namespaces')
@@ -114,7 +118,7 @@ function missingCause(failure: RequestFailure, attributes: Attributes): Cause | 
   return wholeCause(prose`${objectText(failure)} does not exist${placeText(attributes)}`, 'missing-object')
 }
 
-function conflictCause(failure: RequestFailure, attributes: Attributes, message: string): Cause {
+function conflictCause(failure: RequestFailure, attributes: Attributes, message: string): StatusCause {
   const object = objectText(failure)
   if (failure.reason === 'AlreadyExists')
     return { ...wholeCause(prose`${object} already exists${placeText(attributes)}`, 'exists'), name: failure.name }
@@ -130,7 +134,7 @@ function conflictCause(failure: RequestFailure, attributes: Attributes, message:
 }
 
 /** Words the fields that could not be decoded. Their problems are not the API server's words, so a story must not quote them. */
-function decodingFault({ fields }: RequestFailure): Cause | undefined {
+function decodingFault({ fields }: RequestFailure): StatusCause | undefined {
   const unknown = fields.filter(({ decoding }) => decoding === 'unknown').map(({ field }) => causeName(field))
   if (unknown.length > 0) {
     const shown = prose`${joined(unknown.slice(0, fieldsShown), ', ')}${unknown.length > fieldsShown ? ' and more' : ''}`

@@ -30,7 +30,7 @@ export type Clause = { readonly isDetail?: boolean } & (
 )
 
 /** The clauses of a step's sentence, from which a chapter can write "Then it …" or "It also …". */
-export interface Deed {
+export interface ActorDeed {
   /** In the third person: "creates 2 Pods". */
   readonly action: Prose
   readonly cause?: Prose | undefined
@@ -49,7 +49,7 @@ export interface Words {
   readonly forms?: readonly Prose[]
   /** Its shortest form that still has the reason, if that is not among `forms`. */
   readonly briefReason?: Prose | undefined
-  readonly deed?: Deed | undefined
+  readonly deed?: ActorDeed | undefined
   readonly clause?: Clause | undefined
   /** Its title is the chapter's, although it is not the first step. */
   readonly isHeading?: boolean
@@ -113,14 +113,14 @@ export function reasoned(actor: Prose, cause: Prose, action: Prose, isCompound =
   return isLong || isCompound ? prose`${capitalized(cause)}. So ${actor} ${action}.` : sentence
 }
 
-export function deedOf(group: Group, noun: string, does: (objects: Prose) => Prose): Deed {
+export function deedOf(group: Group, noun: string, does: (objects: Prose) => Prose): ActorDeed {
   const { count, shown } = group
   const repeated = count > 1 ? does(`${count} other ${plural(shortKind(noun))}`) : undefined
   return { action: does(named(group, noun)), cause: shown.saw, repeated }
 }
 
 /** Says what an actor does, and why if that is known. */
-export const deedSentence = (actor: string, { action, cause }: Deed): Prose =>
+export const deedSentence = (actor: string, { action, cause }: ActorDeed): Prose =>
   cause ? reasoned(whom(actor), cause, action) : prose`${who(actor)} ${action}.`
 
 /** Shortens a plain message of a component, so that it can stand in a marked sentence. */

@@ -2,7 +2,7 @@
 import type { Prose } from '../../../../text/marked-text.ts'
 import { wordLengths } from '../../../../text/sentences.ts'
 import type { StoryEvent } from '../../acts/event.ts'
-import type { Deed } from '../../acts/phrases.ts'
+import type { ActorDeed } from '../../acts/phrases.ts'
 
 /**
  * How long a line is kept. `extra` and `routine` lines are dropped first, and then `normal` ones. The others are never
@@ -22,7 +22,7 @@ export interface Line {
   /** The event whose object the line names first. */
   readonly shown?: StoryEvent
   /** Set only with `events`. */
-  readonly deed?: Deed | undefined
+  readonly deed?: ActorDeed | undefined
   /** Of the lines with one topic, only the first is shown. By default, the topic is the text. */
   readonly topic?: string | undefined
 }
