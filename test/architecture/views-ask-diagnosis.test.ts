@@ -72,7 +72,7 @@ const exceptions: readonly { paths: readonly string[]; names: readonly string[];
   },
   {
     paths: ['main/explain/hints/manifest/refusal-'],
-    names: ['admissionRefusalIn', 'causeDetailIn', 'denialReasonIn', 'deniedAccessIn', 'isAllocatedIn'],
+    names: ['admissionRefusalIn', 'causeDetailIn', 'denialReasonIn', 'deniedAccessIn'],
     reason: 'It reads the Status of one refused write, which has stored nothing that could have a finding.',
   },
 ]

@@ -27,6 +27,7 @@ const modes = [
       'learning/lessons/LessonPanel.vue',
       'learning/lessons/PictureControls.vue',
       'map/canvas/MapCanvas.vue',
+      'map/canvas/past-counts.ts',
       'map/canvas/use-body-state.ts',
       'objects/diagnosis/Problems.vue',
       'objects/diagnosis/api-outage.ts',

@@ -3,6 +3,7 @@ import type { StoryStep } from '../../../preload/contract/story.ts'
 import { objectKey } from '../../../main/api/machinery/component-record.ts'
 import { conditionsOf } from '../../../main/explain/objects/health.ts'
 import type { ApiObject } from '../../../main/explain/objects/object.ts'
+import { isPast } from '../../shared/bridge/past.ts'
 
 export const behindText = 'not caught up yet'
 
@@ -23,6 +24,9 @@ export function differingReadyCount(workload: ApiObject, pods: readonly ApiObjec
   const count = pods.filter((pod) => owns(workload, pod) && isReady(pod)).length
   return count === (readyReplicas ?? numberReady ?? 0) ? undefined : count
 }
+
+/** Compares a count with the pods only in the past. In the present, a count catches up before anyone can read it. */
+export const inPastOnly = <T>(compare: () => T): T | undefined => (isPast.value ? compare() : undefined)
 
 /**
  * Whether a chapter shows the count of the pods in place of the workload's status. No chapter tells a status, so its

@@ -11,9 +11,8 @@ import { useCluster } from '../../shared/stores/cluster.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { targetKey } from './load.ts'
-import { isReady } from './past-counts.ts'
+import { isReady, inPastOnly } from './past-counts.ts'
 import { isOffered } from '../../shared/bridge/availability.ts'
-import { isPast } from '../../shared/bridge/past.ts'
 
 export interface Endpoint {
   readonly address: string
@@ -31,7 +30,7 @@ export interface MapService {
   /** From its EndpointSlices, which may differ from its selector. Undefined while they are not known. */
   readonly endpoints?: readonly Endpoint[] | undefined
   /** In the past: its endpoints have not caught up with its pods. */
-  readonly isBehind?: boolean
+  readonly isBehind?: boolean | undefined
 }
 
 const slicesPath = (namespace: string): string => `/apis/discovery.k8s.io/v1/namespaces/${namespace}/endpointslices`
@@ -125,8 +124,10 @@ export function useMapServices(
   return computed(() =>
     chosen.value.map(({ key, target, object }) => {
       const endpoints = object && endpointsOf(target, object)
-      if (!isPast.value || !object || !endpoints) return { key, target, object, endpoints }
-      const isBehind = readyCount(endpoints) !== readyCount(selectedEndpoints(object, cluster.pods) ?? endpoints)
+      if (!object || !endpoints) return { key, target, object, endpoints }
+      const isBehind = inPastOnly(
+        () => readyCount(endpoints) !== readyCount(selectedEndpoints(object, cluster.pods) ?? endpoints),
+      )
       return { key, target, object, endpoints, isBehind }
     }),
   )

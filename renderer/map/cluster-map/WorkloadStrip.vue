@@ -18,10 +18,10 @@ import ScrollRow from '../../shared/design/ScrollRow.vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { isSystem, selects, summaryOf } from '../../../main/explain/objects/workloads.ts'
-import { behindText, differingReadyCount, followsPods } from '../canvas/past-counts.ts'
+import { behindText, differingReadyCount, followsPods, inPastOnly } from '../canvas/past-counts.ts'
 import { podColour } from '../canvas/pod-colour.ts'
 import { isOffered } from '../../shared/bridge/availability.ts'
-import { chapterAt, isPast } from '../../shared/bridge/past.ts'
+import { chapterAt } from '../../shared/bridge/past.ts'
 import { vDraws } from '../../shared/design/v-draws.ts'
 
 /** The user's workloads, and the Services that the map has no room to draw. Hovering over one highlights its pods. */
@@ -66,7 +66,7 @@ interface Entry extends Health {
 
 function entryOf(item: ApiObject): Entry {
   const own = { ...cluster.health(item), item, count: summaryOf(item) }
-  const ready = isPast.value ? differingReadyCount(item, userPods.value) : undefined
+  const ready = inPastOnly(() => differingReadyCount(item, userPods.value))
   if (ready === undefined) return own
   const isChapter = chapterAt.value !== undefined && !player.inner
   if (!isChapter || !followsPods(item, player.steps)) return { ...own, mark: 'pending', isBehind: true }

@@ -41,7 +41,8 @@ export function reflect<List extends ListPage>(
     stopLive?.()
     stopLive = undefined
   })
-  const stopPast = readPast(pastListReader<List>(`${path}?${query}`, accept === tableType), {
+  const readList = pastListReader<List>(`${path}?${query}`, accept === tableType, () => isPast.value)
+  const stopPast = readPast(readList, {
     value: (list) => {
       sink.replace(list)
       sink.state('live')

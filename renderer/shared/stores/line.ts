@@ -1,5 +1,4 @@
-import { until } from '@vueuse/core'
-import { computed, effectScope, type ComputedRef } from 'vue'
+import { computed, effectScope, watchEffect, type ComputedRef } from 'vue'
 import { lineOf, needsOutcome, partOf, type LinePart } from '../../../main/explain/story/share/typed-line.ts'
 import type { CommandSummary } from '../../../preload/contract/history.ts'
 import { soughtAt } from '../bridge/past.ts'
@@ -52,7 +51,10 @@ export async function readLineParts(command: CommandSummary): Promise<readonly L
     ),
   )!
   const read = (): LinePart[] => parts.value.filter((part) => needsOutcome(part.command)).slice(-storiesMax)
-  await until(() => read().every(({ state }) => state !== undefined)).toBe(true, { timeout: outcomesWaitMs })
+  await new Promise<void>((resolve) => {
+    setTimeout(resolve, outcomesWaitMs)
+    scope.run(() => watchEffect(() => read().every(({ state }) => state !== undefined) && resolve()))
+  })
   const { value } = parts
   scope.stop()
   return value

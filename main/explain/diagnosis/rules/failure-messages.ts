@@ -390,9 +390,6 @@ export function causeDetailIn(message: string): { readonly detail: string; reado
   return { detail, isImmutable: /immutable|may not change|updates to .* are forbidden|cannot change/.test(detail) }
 }
 
-/** Reads whether a Service was refused because another has its node port or cluster IP. */
-export const isAllocatedIn = (message = ''): boolean => /provided (?:port|IP) is already allocated/.test(message)
-
 /** Reads the message of a webhook or policy, and whether it shows that the webhook or policy itself is broken. */
 export function denialIn(subject: FailureSubject): { message: string; flaw: 'no-params' | 'broken' | undefined } {
   const message = denialReasonIn(readers.admission.find(subject)?.text)

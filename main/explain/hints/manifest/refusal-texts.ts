@@ -5,7 +5,6 @@ import type { AccessRequest } from '../../../api/kinds/rbac/rule-match.ts'
 import type { JsonObject } from '../../../api/machinery/json-value.ts'
 import { nearestNames } from '../../../api/machinery/nearest-name.ts'
 import { prose, type Prose } from '../../../text/marked-text.ts'
-import { isAllocatedIn } from '../../diagnosis/rules/failure-messages.ts'
 import { fieldAt, parsePath } from '../../objects/field-path.ts'
 import { code, didYouMean, listOf, only, plain } from '../base/advice.ts'
 import type { ClusterState } from '../base/cluster-state.ts'
@@ -121,3 +120,6 @@ export function allocatedField(
   const text = prose`${who} already has the ${isPort ? 'node port' : 'cluster IP'} ${code(value)}. Choose another, or remove this field to get a free one`
   return { field, text }
 }
+
+/** Reads whether a Service was refused because another has its node port or cluster IP. */
+export const isAllocatedIn = (message = ''): boolean => /provided (?:port|IP) is already allocated/.test(message)
