@@ -109,7 +109,8 @@ test('a hint names the file of its line', async () => {
   const hintOf = async (line: string) => (await lab.settle(type(line, { cwd: '/srv/link' }))).hint
   await ok(String.raw`printf 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndatta: {}\n' > /srv/real/typo.yaml`)
   expect((await hintOf('kubectl apply -f typo.yaml')).place).toMatchObject({ line: 4, file: on('/srv/real/typo.yaml') })
-  expect((await hintOf('kubectl apply -f - < typo.yaml')).place).toEqual({ path: '-', line: 4 })
+  const { place } = await hintOf('kubectl apply -f - < typo.yaml')
+  expect(place).toMatchObject({ path: '-', line: 4, file: undefined })
 })
 
 describe('the editor’s calls', () => {
