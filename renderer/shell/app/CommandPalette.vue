@@ -24,6 +24,7 @@ watch(query, () => (pointed.value = undefined))
 
 const status = computed(() => {
   if (matches.value.fits) return ''
+  if (matches.value.isLoading) return 'Searching the manual…'
   return shown.value.length > 0 ? 'Nothing here fits that. These come nearest.' : 'Nothing here fits that.'
 })
 
@@ -83,6 +84,7 @@ async function run(entry: PaletteEntry | undefined, isRepeated = false): Promise
           ref="list"
           role="listbox"
           aria-label="Matches"
+          :aria-busy="matches.isLoading"
           @mousedown.prevent
         >
           <li

@@ -1,5 +1,5 @@
 import { afterEach, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
-import { effectScope, nextTick } from 'vue'
+import { effectScope, nextTick, ref } from 'vue'
 import type { RemoteState } from '../../../preload/contract/remote.ts'
 import type { LessonState } from '../../../preload/contract/lessons.ts'
 import type { Countdown } from '../../../preload/contract/topics/countdown.ts'
@@ -21,8 +21,9 @@ import type { ScenarioName } from '../../testing/scenarios.ts'
 import CommandPalette from './CommandPalette.vue'
 import { windowCommands } from './window-commands.ts'
 
+const isManualLoading = ref(false)
 vi.mock('../help/palette-entries.ts', () => ({
-  useHelpEntries: () => ({ pages: { value: [] }, sections: { value: [] } }),
+  useHelpEntries: () => ({ pages: { value: [] }, sections: { value: [] }, isLoading: isManualLoading }),
 }))
 const card = {
   id: 'containers/copy-from-pod',
@@ -252,4 +253,14 @@ test.each([
   await enter()
   expect(reveal).toHaveBeenCalledTimes(count)
   expect(useNavigation().place.view === 'manual').toBe(count === 0)
+})
+
+test('the list is busy until the manual has loaded', async () => {
+  isManualLoading.value = true
+  await open('empty')
+  const isBusy = () => document.querySelector('#palette-list')!.getAttribute('aria-busy')
+  expect(isBusy()).toBe('true')
+  isManualLoading.value = false
+  await pass()
+  expect(isBusy()).toBe('false')
 })

@@ -29,8 +29,13 @@ import { skipEntries, speedEntries } from './time-entries.ts'
 import { connectionEntries, tabEntries } from './view-entries.ts'
 import { isOffered } from '../../shared/bridge/availability.ts'
 
+interface PaletteMatches extends Matches {
+  /** The manual's entries are still to come. */
+  readonly isLoading: boolean
+}
+
 /** What the palette lists for a query, from all of its sources. */
-export function usePaletteMatches(query: () => string): ComputedRef<Matches> {
+export function usePaletteMatches(query: () => string): ComputedRef<PaletteMatches> {
   const discovery = useDiscovery()
   const cluster = useClusterEntries()
   const traffic = useTrafficEntries()
@@ -82,7 +87,8 @@ export function usePaletteMatches(query: () => string): ComputedRef<Matches> {
       ...cluster.find(search),
       ...commandLineEntries(query()),
     ]
-    return paletteMatches(query(), search, [...all, ...cluster.entries.value], found)
+    const matches = paletteMatches(query(), search, [...all, ...cluster.entries.value], found)
+    return { ...matches, isLoading: help.isLoading.value }
   })
 }
 

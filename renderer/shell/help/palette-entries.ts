@@ -1,5 +1,5 @@
 import { BookOpen } from '@lucide/vue'
-import { computed, shallowRef, type ComputedRef } from 'vue'
+import { computed, shallowRef, type ComputedRef, type Ref } from 'vue'
 import type { PaletteEntry } from '../../shared/design/palette-entry.ts'
 import { placeOf, useNavigation } from '../../shared/stores/navigation.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
@@ -8,16 +8,27 @@ import type { Section } from './search.ts'
 
 const common = { hint: 'help', minor: true, reading: 'manual', icon: BookOpen } as const
 
+export interface HelpEntries {
+  readonly pages: ComputedRef<readonly PaletteEntry[]>
+  readonly sections: ComputedRef<readonly PaletteEntry[]>
+  readonly isLoading: Readonly<Ref<boolean>>
+}
+
 /** Loads the manual, for the titles of its pages and the text of their sections. */
-export function useHelpEntries(): Record<'pages' | 'sections', ComputedRef<readonly PaletteEntry[]>> {
+export function useHelpEntries(): HelpEntries {
   const navigation = useNavigation()
   const pages = shallowRef<readonly ManualPage[]>([])
   const sections = shallowRef<readonly Section[]>([])
-  Promise.all([import('./pages.ts'), import('./search.ts')]).then(async ([{ listedPages }, { indexManual }]) => {
-    pages.value = listedPages
-    sections.value = await indexManual()
-  }, reportFailure('The manual could not be loaded'))
+  const isLoading = shallowRef(true)
+  void Promise.all([import('./pages.ts'), import('./search.ts')])
+    .then(async ([{ listedPages }, { indexManual }]) => {
+      pages.value = listedPages
+      sections.value = await indexManual()
+    })
+    .catch(reportFailure('The manual could not be loaded'))
+    .finally(() => (isLoading.value = false))
   return {
+    isLoading,
     pages: computed(() =>
       pages.value.map(({ name, title }) => ({
         ...common,
