@@ -5,8 +5,8 @@ import { useProblems } from './use-problems.ts'
 
 const store = useProblems()
 const all = computed(() => {
-  const { others = [], problems = [] } = store.check ?? {}
-  return [...others, ...problems.map(({ diagnosis }) => diagnosis)]
+  const { others = [], problems = [], isOfChapter } = store.check ?? {}
+  return isOfChapter ? [] : [...others, ...problems.map(({ diagnosis }) => diagnosis)]
 })
 const total = computed(() => all.value.length)
 const warnings = computed(() => all.value.filter(({ warning }) => warning).length)

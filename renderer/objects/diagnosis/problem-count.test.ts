@@ -1,9 +1,11 @@
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
 import { bridge } from '../../shared/bridge/bridge.ts'
-import { viewAt } from '../../shared/bridge/past.ts'
+import { viewAt, viewChapter } from '../../shared/bridge/past.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
+import { useFindings } from '../../shared/stores/findings.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { show, withLab } from '../../testing/mount.ts'
+import { countedProblems } from './counted-problems.ts'
 import ProblemCount from './ProblemCount.vue'
 import { findProblems } from '../../../main/explain/diagnosis/problems.ts'
 import Problems from './Problems.vue'
@@ -162,4 +164,45 @@ test('in the past it lists the problems of that time', async () => {
   viewAt(undefined)
   await pass()
   expect(list.text()).toContain('No problems found')
+})
+
+test("a chapter's passing state is not counted, also while the present is still being read", async () => {
+  vi.useFakeTimers()
+  const { cluster } = withLab('empty')
+  const service = (name: string) => ({
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name, namespace: 'default', uid: name, creationTimestamp: '2020-01-01T00:00:00Z' },
+    spec: { selector: { app: name } },
+  })
+  const lasting = service('lasting')
+  cluster.put(lasting)
+  const chapterAt = cluster.now - 1_000
+  let answerPresent = (): void => {}
+  const present = new Promise<void>((resolve) => (answerPresent = resolve))
+  const { call } = bridge()
+  vi.spyOn(bridge(), 'call').mockImplementation((async (name, argument) => {
+    if (name !== 'time.listAt') return call(name, argument)
+    if (!argument.path.startsWith('/api/v1/services?')) return JSON.stringify({ items: [] })
+    if (argument.at !== chapterAt) await present
+    return JSON.stringify({ items: argument.at === chapterAt ? [service('new'), service('newer')] : [lasting] })
+  }) as typeof call)
+  const badge = show(ProblemCount)
+  const findings = useFindings()
+  await pass()
+  expect(badge.text()).toBe('1')
+
+  onTestFinished(() => viewAt(undefined))
+  for (const moment of [{ at: chapterAt, bounds: {} }, undefined]) {
+    viewChapter(moment)
+    await pass()
+    expect(countedProblems.value).toHaveLength(2)
+    expect(badge.text()).toBe('')
+    expect(findings.byUid.size).toBe(0)
+  }
+  answerPresent()
+  await pass()
+  expect(badge.text()).toBe('1')
+  expect([...findings.byUid.keys()]).toEqual(['lasting'])
+  badge.unmount()
 })

@@ -1,8 +1,10 @@
-import { onScopeDispose, ReactiveEffect, shallowRef, type ShallowRef } from 'vue'
+import { computed, onScopeDispose, ReactiveEffect, shallowRef, type ComputedRef, type ShallowRef } from 'vue'
 import type { Snapshot } from '../../../main/explain/diagnosis/snapshot.ts'
 import type { Feed } from '../../../main/explain/problems/worker/feed.ts'
 import type { Answer, Update, Values } from '../../../main/explain/problems/worker/messages.ts'
 import { coalesce } from '../../shared/api/shared.ts'
+import { chapterAt } from '../../shared/bridge/past.ts'
+import { isCatchingUp } from '../../shared/bridge/read-past.ts'
 
 /** A slow pass runs less often, so that it takes about this share of a core from the simulation. */
 const timeShare = 0.1
@@ -24,6 +26,8 @@ export interface Checked<T> {
   /** Undefined before the first pass, and after one that failed. */
   readonly result: Readonly<ShallowRef<T | undefined>>
   readonly error: Readonly<ShallowRef<Error | undefined>>
+  /** True while a story's chapter is shown, and afterwards for as long as the result is that chapter's. */
+  readonly isOfChapter: ComputedRef<boolean>
 }
 
 /** Keeps a worker checking a reactive snapshot, until the calling scope is disposed. One update is under way at a time. */
@@ -32,8 +36,15 @@ export function useChecker<T>({ worker, feed, snapshot, values, isLoading, pause
   const error = shallowRef<Error>()
   let unanswered: Update[] = []
   let tookMs = 0
+  let sentChapter = false
+  const checkedChapter = shallowRef(false)
 
-  const changes = new ReactiveEffect(() => (isLoading() ? [] : feed.updates(snapshot, values)))
+  const changes = new ReactiveEffect(() => {
+    // Lists of different instants would show faults that the cluster never had.
+    if (isLoading() || isCatchingUp.value) return []
+    sentChapter = chapterAt.value !== undefined
+    return feed.updates(snapshot, values)
+  })
   const send = (updates: Update[]): void => {
     unanswered = updates
     if (updates[0]) worker.postMessage(updates[0])
@@ -60,6 +71,7 @@ export function useChecker<T>({ worker, feed, snapshot, values, isLoading, pause
       tookMs = answer.tookMs
       error.value = undefined
       if (answer.result) result.value = feed.resultOf(answer.result)
+      checkedChapter.value = sentChapter
     }
     if (changes.dirty) next.schedule()
   }
@@ -70,5 +82,5 @@ export function useChecker<T>({ worker, feed, snapshot, values, isLoading, pause
     next.cancel()
     worker.terminate()
   })
-  return { result, error }
+  return { result, error, isOfChapter: computed(() => checkedChapter.value || chapterAt.value !== undefined) }
 }

@@ -26,6 +26,8 @@ const shownPauseMs = 100
 export interface Check extends Report {
   /** False until the objects have been checked. Only `others` is known before. */
   readonly isDone: boolean
+  /** A story's chapter shows a passing state, such as a Service before its endpoints, which is not counted or marked. */
+  readonly isOfChapter: boolean
   /** Why the objects could not be checked. */
   readonly error: Error | undefined
   readonly outage: Finding | undefined
@@ -77,7 +79,7 @@ function startChecking(isShown: () => boolean): ComputedRef<Check> {
   const findings = useFindings()
   const outage = useApiOutage(live)
   const expected = useExpectedDenials()
-  const { result, error } = useChecker({
+  const { result, error, isOfChapter } = useChecker({
     worker: startWorker(),
     feed: new Feed(),
     snapshot,
@@ -86,11 +88,11 @@ function startChecking(isShown: () => boolean): ComputedRef<Check> {
     pauseMs: () => (isShown() ? shownPauseMs : backgroundPauseMs),
   })
   const publish = (latest: typeof result.value): void => {
-    findings.publish(latest?.marks ?? [])
+    findings.publish(latest && !isOfChapter.value ? latest.marks : [])
     countedProblems.value = latest?.problems ?? []
     isCounted.value = latest !== undefined
   }
-  watch(result, publish, { flush: 'sync' })
+  watch([result, isOfChapter], ([latest]) => publish(latest), { flush: 'sync' })
   onScopeDispose(() => publish(undefined))
   return computed(() => ({
     others: result.value?.others ?? findingsWithoutObjects(snapshot.sources.componentProblems(), [], outage.value),
@@ -98,6 +100,7 @@ function startChecking(isShown: () => boolean): ComputedRef<Check> {
     expected: result.value?.expected ?? [],
     assumed: result.value?.assumed ?? [],
     isDone: result.value !== undefined,
+    isOfChapter: isOfChapter.value,
     error: error.value,
     outage: outage.value,
     failures: [...live.failures.value, ...live.otherFailures.value],

@@ -1,4 +1,10 @@
+import { computed, shallowReactive, toRaw } from 'vue'
 import { onViewChange, viewedAt, viewedBounds } from './past.ts'
+
+const reading = shallowReactive(new Set<() => void>())
+
+/** True while some of the window's data is still that of an instant that it has left. */
+export const isCatchingUp = computed(() => reading.size > 0)
 
 /**
  * Calls `read` whenever the viewed instant changes, one call at a time, so that dragging does not queue up calls. On
@@ -8,11 +14,10 @@ export function readPast<T>(
   read: (at: number) => Promise<T>,
   sink: { value(value: T): void; error(error: Error): void; present?(): void },
 ): () => void {
-  let reading = false
   let stopped = false
   const refresh = async (): Promise<void> => {
-    if (reading) return
-    reading = true
+    if (toRaw(reading).has(refresh)) return
+    reading.add(refresh)
     let at: number | undefined
     let bounds: object | undefined
     do {
@@ -23,13 +28,14 @@ export function readPast<T>(
         (error: Error) => stopped || sink.error(error),
       )
     } while (!stopped && (at !== viewedAt.value || bounds !== viewedBounds.value))
-    reading = false
+    reading.delete(refresh)
     if (!stopped && at === undefined) sink.present?.()
   }
   const unsubscribe = onViewChange(() => void refresh())
   if (viewedAt.value !== undefined) void refresh()
   return () => {
     stopped = true
+    reading.delete(refresh)
     unsubscribe()
   }
 }

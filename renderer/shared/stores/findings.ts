@@ -1,16 +1,13 @@
 import { defineStore } from 'pinia'
-import { computed, shallowRef } from 'vue'
+import { shallowRef } from 'vue'
 import type { FindingSummary } from '../../../main/explain/diagnosis/marks.ts'
 import type { ApiObject } from '../../../main/explain/objects/object.ts'
-import { chapterAt } from '../bridge/past.ts'
 
 const none: ReadonlyMap<string, FindingSummary> = new Map()
 
 /** What Problems lists, for the status marks. The problem count fills it, so it is empty while nothing is counted. */
 export const useFindings = defineStore('findings', () => {
-  const listed = shallowRef(none)
-  // A check takes longer than a step to the next chapter, which would get the marks of the one before.
-  const byUid = computed(() => (chapterAt.value === undefined ? listed.value : none))
+  const byUid = shallowRef(none)
   let published = '[]'
 
   return {
@@ -19,7 +16,7 @@ export const useFindings = defineStore('findings', () => {
     /** Ignores an equal list, because every mark in the window depends on it. */
     publish(entries: readonly (readonly [uid: string, finding: FindingSummary])[]): void {
       const text = JSON.stringify(entries)
-      if (text !== published) listed.value = new Map(entries)
+      if (text !== published) byUid.value = new Map(entries)
       published = text
     },
   }
