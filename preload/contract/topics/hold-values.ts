@@ -42,6 +42,7 @@ export interface RunsSkipped {
 
 export interface RunForbidden {
   readonly type: 'run-forbidden'
+  readonly cronJob: string
   readonly job: string
   readonly deadlineSeconds: number | undefined
 }

@@ -39,7 +39,12 @@ export function waitsForActiveJobs(cronJob: CronJob, active: readonly ObjectRefe
     label: 'holds a run back',
     action: 'starts no other Job while one is active',
     awaits: active.map(({ namespace, name }) => `Job/${namespace}/${name}` as const),
-    values: { type: 'run-forbidden', job, deadlineSeconds: cronJob.spec.startingDeadlineSeconds },
+    values: {
+      type: 'run-forbidden',
+      cronJob: cronJob.metadata.name,
+      job,
+      deadlineSeconds: cronJob.spec.startingDeadlineSeconds,
+    },
   }
 }
 

@@ -44,8 +44,8 @@ function runsSkipped({ count, hasMore, dueAt, deadlineSeconds }: RunsSkipped): P
   return prose`${runs} did not start within ${deadlineSeconds} s (${code('startingDeadlineSeconds')}), so the CronJob controller skips ${them}.`
 }
 
-function runForbidden({ job, deadlineSeconds }: RunForbidden): Prose {
-  const held = prose`Job ${code(job)} is still active and ${code('concurrencyPolicy')} is ${code('Forbid')}, so the CronJob controller does not start the run that is due.`
+function runForbidden({ cronJob, job, deadlineSeconds }: RunForbidden): Prose {
+  const held = prose`Job ${code(job)} is still active and ${code('concurrencyPolicy')} is ${code('Forbid')}, so the CronJob controller holds back the next run of CronJob ${code(cronJob)}.`
   if (deadlineSeconds === undefined) return held
   return prose`${held} It skips that run after ${deadlineSeconds} s (${code('startingDeadlineSeconds')}).`
 }
