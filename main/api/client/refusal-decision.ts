@@ -12,10 +12,11 @@ export function refusalDecision(object: ObjectKey, namespace: string, error: unk
   const refusal = failureIn(status ?? error, 'admission')
   if (!refusal || refusal.reason === 'other') return undefined
   const [cause, awaits] = causeOf(refusal, namespace, (error as Error).message)
+  const [kind = '', , name = ''] = object.split('/')
   return {
     type: 'waits',
     object,
-    saw: prose`the API server refuses the new ${refusal.refused ?? 'object'}, because ${cause}`,
+    saw: prose`the API server refuses the new ${refusal.refused ?? 'object'} of ${kind} ${code(name)}, because ${cause}`,
     isCompound: true,
     action: `keeps trying to create the ${refusal.refused ?? 'object'}`,
     awaits,
