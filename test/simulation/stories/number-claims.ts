@@ -22,6 +22,17 @@ function namesByAge(sentence: string, { labels: [label] }: BoardRow): boolean {
   return age !== undefined && sentence.includes(`${age} ReplicaSet`)
 }
 
+/** A sentence may use a label's short noun, as in `claim data`, or say only `the autoscaler`. */
+function namesByLabel(sentence: string, { labels: [label = ''] }: BoardRow): boolean {
+  const words = ` ${sentence.toLowerCase().replace(/[.,](?= |$)/g, '')} `
+  const forms = label.startsWith('Autoscaler ')
+    ? [label, 'the autoscaler']
+    : /^(Claim|Volume) /.test(label)
+      ? [label]
+      : []
+  return forms.some((form) => words.includes(` ${form.toLowerCase()} `))
+}
+
 export function judgeNumberOrder({ board }: Story, check: Check): void {
   if (!board) return
   for (const room of rooms) {
@@ -39,7 +50,10 @@ export function judgeNumberRows({ board, chapters }: Story, check: Check): void 
     const [opening = ''] = sentence.split(/(?<=\.) (?=[A-Z\d])/)
     const about = steps.flatMap((step) => step.about)
     const named = board.rows.filter(
-      (row) => namesByAge(opening, row) || objectsIn(row).some((object) => names(opening, object, about)),
+      (row) =>
+        namesByAge(opening, row) ||
+        namesByLabel(opening, row) ||
+        objectsIn(row).some((object) => names(opening, object, about)),
     )
     const own = board.rows.find((row) => row.key === key)!
     // An actor's row, or a row of calls, has no object that a sentence could name.

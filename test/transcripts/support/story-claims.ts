@@ -4,7 +4,7 @@ import type { Story } from '../../../preload/contract/story.ts'
 import { ApiHistory } from '../../simulation/stories/api-history.ts'
 import { judgeCounts, judgeSequences } from '../../simulation/stories/chapter-claims.ts'
 import { MachineHistory } from '../../simulation/stories/machine-history.ts'
-import { judgeNumberOrder } from '../../simulation/stories/number-claims.ts'
+import { judgeNumberOrder, judgeNumberRows } from '../../simulation/stories/number-claims.ts'
 import { RequestHistory } from '../../simulation/stories/request-claims.ts'
 import { judgeEnd, judgeStates, type Records } from '../../simulation/stories/state-claims.ts'
 import { judgeWaits, type Check } from '../../simulation/stories/wait-claims.ts'
@@ -29,6 +29,6 @@ export function judgeClaims(story: Story, id: string, cluster: Cluster): void {
   const check: Check = (claim, holds, truth) =>
     void judged.push(holds ? '' : `${story.outcome.title}: "${claim}" But ${truth}`)
   for (const judge of [judgeSequences, judgeCounts, judgeWaits]) judge(story, records.api, check)
-  judgeNumberOrder(story, check)
+  for (const judge of [judgeNumberOrder, judgeNumberRows]) judge(story, check)
   for (const judge of [judgeStates, judgeEnd]) judge(story, id, records, check)
 }
