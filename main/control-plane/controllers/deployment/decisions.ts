@@ -22,7 +22,7 @@ export const reusesReplicaSet = (deployment: Deployment, set: ReplicaSet): OwnDe
   type: 'reuses',
   object: deploymentKey(deployment),
   saw: prose`ReplicaSet ${code(set.metadata.name)} already has the requested pod template`,
-  action: `goes back to revision ${revisionOf(set)}`,
+  action: prose`takes Deployment ${code(deployment.metadata.name)} back to revision ${revisionOf(set)}`,
   others: [setKey(set)],
 })
 
