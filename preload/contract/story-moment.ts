@@ -4,6 +4,7 @@
  * and without any that it has yet to tell.
  */
 import type { Chapter, StoryStep, StoryWrite } from './story.ts'
+import type { ObjectKey } from './topics/records.ts'
 
 /** The revisions between which an object's version is chosen. */
 export interface Bounds {
@@ -19,6 +20,10 @@ export type BoundsByKey = Readonly<Record<string, Bounds>>
 export interface StoryMoment {
   readonly at: number
   readonly bounds: BoundsByKey
+  /** The latest instant that has been told, which the clock shows. An earlier chapter may have ended after `at`. */
+  readonly reached: number
+  /** The pods whose containers have started, although their status does not say so yet. */
+  readonly started: readonly ObjectKey[]
 }
 
 /** A write reaches the watchers just after its request has ended. */
@@ -32,6 +37,23 @@ const writesOf = (steps: readonly StoryStep[]): StoryWrite[] => steps.flatMap(({
 function endOf({ until, steps }: Chapter): number {
   const calls = steps.filter((step) => step.type === 'called' && step.until < until + nearMs)
   return Math.max(until, ...calls.map((step) => step.until))
+}
+
+const isStart = ({ type, variant, failed }: StoryStep): boolean =>
+  type === 'called' && variant === 'StartContainer' && !failed
+const isReport = ({ type }: StoryStep): boolean => ['phase', 'exited', 'waiting', 'terminating'].includes(type)
+
+/**
+ * Finds the pods whose last told step started a container, and whose next step reports them as Ready. A start is no
+ * write. Without a readiness probe, the kubelet reports it in one write with the pod's readiness.
+ */
+function startedPods(told: readonly StoryStep[], untold: readonly StoryStep[]): ObjectKey[] {
+  const lastOf = (steps: readonly StoryStep[]): Map<ObjectKey, StoryStep> =>
+    new Map(
+      steps.filter((step) => isStart(step) || isReport(step)).flatMap((step) => step.about.map((key) => [key, step])),
+    )
+  const next = lastOf(untold.toReversed())
+  return [...lastOf(told)].flatMap(([key, step]) => (isStart(step) && next.get(key)?.variant === 'Ready' ? key : []))
 }
 
 /** Finds the moment after `chapters[index]`, or after one of its steps. Other chapters, as under Also, follow the clock. */
@@ -52,5 +74,10 @@ export function momentAfter(chapters: readonly Chapter[], index: number, inner?:
     const isFirst = revision > (newest.get(key) ?? 0) && revision < (bounds[key]?.untold ?? Infinity)
     if (isFirst && time < at + nearMs) bounds[key] = { ...bounds[key], untold: revision }
   }
-  return { at, bounds }
+
+  const steps = chapters.flatMap((each) => each.steps)
+  const stepCount = steps.indexOf(inner ?? chapter.steps.at(-1)!) + 1
+  const [toldSteps, untoldSteps] = [steps.slice(0, stepCount), steps.slice(stepCount)]
+  const ends = inner ? toldSteps.map(({ until }) => until) : chapters.slice(0, index + 1).map(endOf)
+  return { at, bounds, reached: Math.max(...ends) + deliveryMs, started: startedPods(toldSteps, untoldSteps) }
 }

@@ -5,9 +5,14 @@ import { placeLabels, type ArrowLabel } from './arrow-labels.ts'
 import { place, squareAround, type Rect } from './geometry.ts'
 import type { MapLayout } from './layout.ts'
 import type { Route } from './route.ts'
+import type { Wire } from './wiring.ts'
 
 /** The words of the lit arrows. It measures the map's other words, which CSS has placed. */
-const props = defineProps<{ arrows: readonly { readonly route: Route; readonly text: string }[]; layout: MapLayout }>()
+const props = defineProps<{
+  arrows: readonly { readonly route: Route; readonly text: string }[]
+  wires: readonly Wire[]
+  layout: MapLayout
+}>()
 const layer = useTemplateRef('layer')
 const labels = shallowRef<readonly ArrowLabel[]>([])
 
@@ -27,13 +32,15 @@ function wordsOn(ground: HTMLElement): Rect[] {
 }
 
 function update(): void {
-  const { arrows, layout } = props
+  const { arrows, wires, layout } = props
   const parts = [
     ...layout.bodies.map(squareAround),
     ...layout.machines.flatMap(({ agents }) => agents.map(({ rect }) => rect)),
   ]
   labels.value = placeLabels(
-    arrows.map((arrow) => ({ ...arrow, width: textWidth(arrow.text) + 8 })),
+    arrows.map((arrow) => ({ ...arrow, width: textWidth(arrow.text) + 10 })),
+    // The pods' own wires are hidden unless they are lit.
+    wires.flatMap(({ role, route }) => (role === 'pod' || role === 'probe' ? [] : route)),
     [...parts, ...wordsOn(layer.value!.parentElement!)],
     layout,
   )
@@ -46,20 +53,36 @@ onMounted(() => {
   changes.observe(layer.value!.parentElement!, { subtree: true, childList: true, characterData: true })
 })
 onBeforeUnmount(() => changes.disconnect())
-watch(() => [props.arrows, props.layout], update, { flush: 'post' })
+watch(() => [props.arrows, props.wires, props.layout], update, { flush: 'post' })
 </script>
 
 <template>
   <div ref="layer" aria-hidden="true">
+    <svg class="stems">
+      <g v-for="{ text, stem: [from, to] } in labels" :key="text">
+        <line :x1="from.x" :y1="from.y" :x2="to.x" :y2="to.y" />
+        <circle :cx="from.x" :cy="from.y" r="2.5" />
+      </g>
+    </svg>
     <span v-for="label in labels" :key="label.text" class="arrow-label" :style="place(label)">{{ label.text }}</span>
   </div>
 </template>
 
 <style scoped>
+.stems {
+  position: absolute;
+  z-index: 3;
+  width: 100%;
+  height: 100%;
+  fill: var(--accent);
+  pointer-events: none;
+  stroke: var(--accent);
+}
 .arrow-label {
   position: absolute;
   z-index: 3;
-  border-radius: var(--radius);
+  border-radius: 4px;
+  box-shadow: 0 0 0 1px var(--accent);
   background: var(--depth-0);
   color: var(--accent-text);
   font-size: 13px;

@@ -1,12 +1,13 @@
 <script setup lang="ts">
 import { Minus, Plus, Scan } from '@lucide/vue'
-import { computed, defineAsyncComponent, ref, useTemplateRef, watch } from 'vue'
+import { computed, defineAsyncComponent, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import type { StoryStep } from '../../../preload/contract/story.ts'
 import { referenceOf } from '../../experiments/traffic/actions.ts'
 import { useTraffic } from '../../experiments/traffic/store.ts'
 import { nameKey, type ApiObject } from '../../../main/explain/objects/object.ts'
 import { isOffered } from '../../shared/bridge/availability.ts'
 import { isPast } from '../../shared/bridge/past.ts'
+import { reuseEqual } from '../../shared/bridge/reuse-equal.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import { onResize } from '../../shared/design/on-resize.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
@@ -54,7 +55,7 @@ import { useNodeMarks } from './use-node-marks.ts'
 import { usePanZoom } from './use-pan-zoom.ts'
 import { usePodCells } from './use-pod-cells.ts'
 import WireFailure from './WireFailure.vue'
-import { Wiring } from './wiring.ts'
+import { Wiring, type HeadingAgent } from './wiring.ts'
 
 const props = defineProps<{
   pods: readonly ApiObject[]
@@ -183,7 +184,8 @@ const headingControls = computed(() =>
   layout.value.controls.filter(({ name }) => !layout.value.machines.some((box) => box.name === name)),
 )
 
-const wiring = computed(() => new Wiring(layout.value))
+const headingAgents = shallowRef<readonly HeadingAgent[]>([])
+const wiring = computed(() => new Wiring(layout.value, headingAgents.value))
 const wires = computed(() =>
   drawnWires(
     wiring.value,
@@ -302,7 +304,9 @@ function keydown(event: KeyboardEvent): void {
           :trail="trail"
           :node-by-name="nodeByName"
           :pods-of="podsOf"
+          :step="step"
           :quiet="!!step || isPast"
+          @place="headingAgents = reuseEqual(headingAgents, $event)"
         />
         <ControlPlaneStrip v-if="lab.remote && !shape.closeUp" />
         <div v-if="layout.pool" class="pool" :style="place(layout.pool)" />
@@ -321,7 +325,7 @@ function keydown(event: KeyboardEvent): void {
           :layout="layout"
           :cells="cellsByNode"
         />
-        <MapSpotlight v-if="step" :wiring="wiring" :layout="layout" :step="step" />
+        <MapSpotlight v-if="step" :wiring="wiring" :wires="wires" :layout="layout" :step="step" />
         <template v-for="box in boxes" :key="box.name">
           <MapMachine
             v-if="box.detail === 'full'"

@@ -4,6 +4,7 @@ import type { TrafficCounts } from '../../../preload/contract/traffic.ts'
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
 import { referenceTo, type ApiObject } from '../../../main/explain/objects/object.ts'
 import { isSystem } from '../../../main/explain/objects/workloads.ts'
+import { counted } from '../../../main/text/number.ts'
 import StateMark from '../../shared/design/StateMark.vue'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useCountdowns } from '../../shared/stores/countdowns.ts'
@@ -20,6 +21,7 @@ import MapCountdown from './MapCountdown.vue'
 import { isReady } from './past-counts.ts'
 import { podColour } from './pod-colour.ts'
 import { characterWidth, cutName } from './pod-layout.ts'
+import RestartCount from './RestartCount.vue'
 import type { PodRevision } from './revisions.ts'
 import './pod.css'
 import { vDraws } from '../../shared/design/v-draws.ts'
@@ -65,15 +67,20 @@ const countdown = computed(() => (props.quiet ? undefined : countdowns.of(key.va
 const tag = computed(() => props.revision?.age ?? (placeholder.value && props.isCard ? 'placeholder' : undefined))
 /** A row has one line for the name and the rest. */
 const hasRoom = computed(() => props.isCard || props.rect.width >= 220)
+const allContainers = computed(() => containersOf(props.pod, health.value.mark))
+const restarts = computed(() => allContainers.value.reduce((sum, each) => sum + each.restarts, 0))
+/** A row has no containers to carry the count, and gives a countdown the room first. */
+const hasRowRestarts = computed(
+  () => !props.isCard && restarts.value > 0 && !countdown.value && props.rect.width >= 150,
+)
 const shown = computed(() => {
   const beside = props.isCard || !hasRoom.value ? 0 : props.load ? 56 : tag.value ? 40 : 0
-  const room = props.rect.width - (props.isCard ? 22 : 34) - beside
+  const room = props.rect.width - (props.isCard ? 22 : 34) - beside - (hasRowRestarts.value ? 34 : 0)
   const namespace = system.value ? undefined : navigation.foreign(props.pod.metadata.namespace)
   const text = cutName(name.value, room)
   const fits = namespace !== undefined && (namespace.length + 1 + text.length) * characterWidth <= room
   return { namespace: fits ? `${namespace}/` : '', text }
 })
-const allContainers = computed(() => containersOf(props.pod, health.value.mark))
 /**
  * Where a countdown fits: `beside` the containers or a row's name, in the `corner` beside a card's name, or `alone` in
  * the containers' place. A failing container keeps its reason if the time alone fits.
@@ -105,11 +112,12 @@ const containers = computed(() => {
   const count = Math.max(1, Math.floor(room / 88))
   // The one that needs attention must not be the one that is left out.
   const kept = new Set(all.toSorted((a, b) => Number(b.isTrouble) - Number(a.isTrouble)).slice(0, count))
-  return { shown: all.filter((each) => kept.has(each)), more: all.length - kept.size }
+  return { shown: all.filter((each) => kept.has(each)), more: all.length - kept.size, width: room / kept.size }
 })
 const label = computed(
   () =>
     `Pod ${props.pod.metadata.namespace}/${name.value}: ${health.value.sentence}` +
+    (restarts.value > 0 ? ` It has had ${counted(restarts.value, 'restart')}.` : '') +
     (props.revision ? ` Revision ${props.revision.number} (${props.revision.age}).` : '') +
     (props.load ? ` It gets ${loadText(props.load)}.` : '') +
     (followed.value ? ' It is part of what you follow.' : '') +
@@ -142,12 +150,22 @@ const label = computed(
     >
     <span class="inside">
       <template v-if="isCard && !isAlone">
-        <span v-for="{ key: container, text, mark } in containers.shown" :key="container" class="container">
+        <span
+          v-for="{ key: container, text, mark, isTrouble, restarts: count } in containers.shown"
+          :key="container"
+          class="container"
+        >
           <StateMark :mark="shownMark(mark)" :size="10" /><span class="clip">{{ text }}</span>
+          <RestartCount
+            v-if="count > 0 && containers.width >= (isTrouble ? 200 : 110)"
+            :count="count"
+            :is-brief="isTrouble || containers.width < 190"
+          />
         </span>
         <span v-if="containers.more" class="second">+{{ containers.more }}</span>
       </template>
       <StateMark v-else-if="isAlone && spare >= 12" class="state" :mark="shownMark(health.mark)" :size="10" />
+      <RestartCount v-if="hasRowRestarts" :count="restarts" is-brief />
       <MapCountdown
         v-if="countdown && countdownFit"
         :class="countdownFit.place"

@@ -107,7 +107,7 @@ const facts = computed(() =>
     >
       <StateMark
         v-if="isFailing || refuses || health?.mark === 'pending'"
-        :mark="isFailing ? 'failed' : (health?.mark ?? 'pending')"
+        :mark="isFailing ? 'failed' : 'pending'"
         :size="11"
       />
       <component

@@ -1,22 +1,17 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue'
 import type { StoryStep } from '../../../preload/contract/story.ts'
-import type { PathEnd } from '../../../preload/contract/observe.ts'
 import { failedHops } from './failed-hops.ts'
 import type { MapLayout } from './layout.ts'
 import { pathText } from './route.ts'
-import type { Wiring } from './wiring.ts'
+import { endOf, endsOf } from './step-ends.ts'
+import type { Wire, Wiring } from './wiring.ts'
 
 const ArrowLabels = defineAsyncComponent(() => import('./ArrowLabels.vue'))
 
 /** Highlights the wires and components of one step. Each has its own mark for a failure, so none is red here. */
-const props = defineProps<{ wiring: Wiring; layout: MapLayout; step: StoryStep }>()
+const props = defineProps<{ wiring: Wiring; wires: readonly Wire[]; layout: MapLayout; step: StoryStep }>()
 
-function endOf(where: string): PathEnd {
-  const [process = '', machine] = where.split('@')
-  if (process.includes('/')) return { process: '', pod: process, machine: machine ?? '' }
-  return { process, machine: machine === 'outside' ? '' : machine || 'unknown' }
-}
 const arrows = computed(() => {
   const failed = failedHops(props.step)
   return props.step.hops.flatMap((hop) =>
@@ -35,8 +30,7 @@ const lines = computed(() => {
   return [...new Map(all.map((line) => [line.d, line])).values()]
 })
 const boxes = computed(() => {
-  const ends = [props.step.process, ...props.step.hops.flatMap(({ from, to }) => [from, to])]
-  const shapes = ends.flatMap((end) => props.wiring.rectOf(endOf(end)) ?? [])
+  const shapes = endsOf(props.step).flatMap((end) => props.wiring.rectOf(end) ?? [])
   return [
     ...new Map(
       shapes.map(({ isRound, ...rect }) => [`${rect.x} ${rect.y}`, { ...rect, rx: isRound ? rect.height / 2 : 16 }]),
@@ -67,7 +61,7 @@ const boxes = computed(() => {
       <path :d="d" class="pulse" pathLength="1" :style="{ animationDelay: `${order * 0.9}s` }" />
     </g>
   </svg>
-  <ArrowLabels :arrows="arrows" :layout="layout" />
+  <ArrowLabels :arrows="arrows" :wires="wires" :layout="layout" />
 </template>
 
 <style scoped>

@@ -1,6 +1,7 @@
 import type { ContainerStatus, PodSpec, PodStatus } from '../../../main/api/generated/types.ts'
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
 import type { ApiObject } from '../../../main/explain/objects/object.ts'
+import { hasJustStarted } from '../../shared/bridge/past.ts'
 
 export interface MapContainer {
   readonly key: string
@@ -8,6 +9,7 @@ export interface MapContainer {
   readonly text: string
   readonly mark: HealthMark
   readonly isTrouble: boolean
+  readonly restarts: number
 }
 
 /** A pod's containers, without the init containers that have finished. `podMark` says whether waiting is a failure. */
@@ -18,10 +20,10 @@ export function containersOf(pod: ApiObject, podMark: HealthMark): MapContainer[
   const unfinished = initContainers.filter(({ name }) => statuses.get(name)?.state?.terminated?.exitCode !== 0)
   return [...unfinished, ...containers].map(({ name }) => {
     const status = statuses.get(name)
-    const mark = markOf(status, podMark)
+    const mark = hasJustStarted(pod) && !status?.ready ? 'pending' : markOf(status, podMark)
     const reason = status?.state?.waiting?.reason ?? status?.state?.terminated?.reason
     const text = mark === 'terminating' ? 'Terminating' : (mark === 'failed' && reason) || name
-    return { key: name, text, mark, isTrouble: mark === 'failed' }
+    return { key: name, text, mark, isTrouble: mark === 'failed', restarts: status?.restartCount ?? 0 }
   })
 }
 

@@ -1,5 +1,6 @@
 import type { TrafficCounts } from '../../../preload/contract/traffic.ts'
 import { nameKey } from '../../../main/explain/objects/object.ts'
+import { clamp } from './geometry.ts'
 import type { MapLayout } from './layout.ts'
 import type { Load } from './load.ts'
 import type { PodCell } from './pod-layout.ts'
@@ -17,6 +18,7 @@ export interface ServiceLine {
 
 /** With more Services, the lines could not be told apart. */
 const linedMax = 4
+const cornerWidth = 15
 
 /**
  * Pooled nodes share one line. Any other line runs beside the pods that it passes. Among many Services, only the
@@ -37,10 +39,13 @@ export function serviceLines(
     /** The way from the Service to where its line rises at `x`. */
     const towards = (x: number): Point[] => {
       const isUnderOther = from.y > top && places[0]!.y === places[1]?.y
-      if (!isUnderOther && x > from.x + 12 && x < from.x + from.width - 12) return [{ x, y: from.y }]
+      const [left, right] = [from.x + cornerWidth, from.x + from.width - cornerWidth]
+      // At a round corner, the line begins behind the Service.
+      if (!isUnderOther && x > from.x && x < from.x + from.width)
+        return [{ x, y: x > left && x < right ? from.y : from.y + from.height / 2 }]
       const start = isUnderOther
         ? { x: from.x - 4, y: from.y + from.height / 2 }
-        : { x: from.x + from.width / 2, y: from.y }
+        : { x: clamp(x, left, right), y: from.y }
       const y = top - 3 - shift * 3
       return [...(isUnderOther ? [{ ...start, x: from.x }] : []), start, { x: start.x, y }, { x, y }]
     }

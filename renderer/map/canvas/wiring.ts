@@ -1,5 +1,5 @@
 import type { PathEnd } from '../../../preload/contract/observe.ts'
-import { squareAround, type Circle, type Rect } from './geometry.ts'
+import { clamp, squareAround, type Circle, type Rect } from './geometry.ts'
 import type { MapLayout } from './layout.ts'
 import { runtimes } from './model.ts'
 import { boxesByMachine, type MachineBox } from './node-layout.ts'
@@ -14,6 +14,13 @@ export interface Wire {
   /** '' for a body of the control plane, and for what pooled nodes share. */
   readonly machine: string
   readonly route: Route
+}
+
+/** An agent of a control-plane machine that has no box. It stands beside the machine's name, in the map's first line. */
+export interface HeadingAgent {
+  readonly name: string
+  readonly machine: string
+  readonly rect: Rect
 }
 
 const top = (rect: Rect, part = 0.5): Point => ({ x: rect.x + rect.width * part, y: rect.y })
@@ -42,8 +49,10 @@ export class Wiring {
   readonly #layout: MapLayout
   readonly #boxes: ReadonlyMap<string, MachineBox>
   readonly #bodies: ReadonlyMap<string, Body>
+  readonly #headingAgents: readonly HeadingAgent[]
 
-  constructor(layout: MapLayout) {
+  constructor(layout: MapLayout, headingAgents: readonly HeadingAgent[] = []) {
+    this.#headingAgents = headingAgents
     this.#layout = layout
     this.#boxes = boxesByMachine(layout.machines)
     this.#bodies = new Map(layout.bodies.map((body) => [body.name, body]))
@@ -52,6 +61,7 @@ export class Wiring {
     if (!sun) return
     this.#wireBodies(sun)
     this.#wireNodes(sun)
+    for (const agent of headingAgents) this.#wireHeading(agent, sun)
   }
 
   /** The wires that a message takes, in its direction; none when the map has no line for it. */
@@ -66,7 +76,9 @@ export class Wiring {
     const body = this.#bodies.get(end.machine === '' ? client : end.process)
     if (body) return { ...squareAround(body), isRound: true }
     const box = this.#boxes.get(end.machine)
-    const agent = box && agentOf(box, roleOf(end))
+    const agent = box
+      ? agentOf(box, roleOf(end))
+      : this.#headingAgents.find(({ name, machine }) => name === end.process && machine === end.machine)?.rect
     return agent ? { ...agent, isRound: true } : box?.rect
   }
 
@@ -113,6 +125,16 @@ export class Wiring {
     const { y } = box.rect
     this.#add('runtime', box.name, 'cri', polyline({ x: runtime.x + runtime.width, y }, { x: kubelet.x, y }))
     this.#add('probe', box.name, 'pods', polyline({ x: bottom(kubelet).x, y: box.podArea!.y }, bottom(kubelet)))
+  }
+
+  /** The wire runs under the first line, and ends beside the API server's mark. */
+  #wireHeading({ name, machine, rect }: HeadingAgent, sun: Body): void {
+    if (name !== 'kubelet' && name !== 'kube-proxy') return
+    const aside = sun.radius * (bottom(rect).x < sun.x ? -0.45 : 0.45)
+    const end = { x: sun.x + aside, y: sun.y - Math.sqrt(sun.radius ** 2 - aside ** 2) }
+    const start = { x: clamp(end.x, rect.x + 12, rect.x + rect.width - 12), y: bottom(rect).y }
+    const corners = start.x === end.x ? [] : [start, end].map(({ x }) => ({ x, y: start.y + 3 }))
+    this.#add(name, machine, name, polyline(start, ...corners, end))
   }
 
   #wireNodes(sun: Body): void {

@@ -13,7 +13,6 @@ import { isPictureSqueezed } from '../../shared/stores/picture-room.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
 import { storyPictures } from '../../shared/stores/story-pictures.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
-import { withStartedContainers } from '../story/started-pods.ts'
 import { useFaults } from '../../shared/stores/faults.ts'
 import { closeUpOf } from '../canvas/close-up.ts'
 import MapCanvas from '../canvas/MapCanvas.vue'
@@ -75,18 +74,13 @@ const pointed = shallowRef<ApiObject>()
 /** The command's own step changes nothing, so the map stays live. */
 const step = computed(() => (!picture.value || player.step?.key === commandStepKey ? undefined : player.step))
 const stepsShown = computed(() => (player.inner ? [player.inner] : (player.chapter?.steps ?? [])))
-const pods = computed(() => {
-  if (!step.value) return cluster.pods
-  const { walkedSteps } = player
-  return withStartedContainers(cluster.pods, walkedSteps, walkedSteps.indexOf(stepsShown.value.at(-1)!) + 1)
-})
 const written = computed(() =>
   stepsShown.value.flatMap(({ deltas }) => deltas.flatMap(({ after }) => (after ?? []) as ApiObject[])),
 )
 const highlighted = computed(() => {
   if (step.value) {
     const identities = new Set(written.value.map(identityOf))
-    return new Set(pods.value.filter((pod) => identities.has(identityOf(pod))))
+    return new Set(cluster.pods.filter((pod) => identities.has(identityOf(pod))))
   }
   const owner = pointed.value
   return owner && new Set(cluster.pods.filter((pod) => selects(owner, pod)))
@@ -130,7 +124,7 @@ watch(
     <MapCanvas
       v-else
       ref="canvas"
-      :pods="pods"
+      :pods="cluster.pods"
       :step="step"
       :highlighted="highlighted"
       :path="path"

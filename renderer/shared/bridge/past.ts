@@ -1,4 +1,5 @@
 import { computed, shallowRef } from 'vue'
+import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import type { StoryMoment } from '../../../preload/contract/story-moment.ts'
 
 const instant = shallowRef<number>()
@@ -11,9 +12,16 @@ export const soughtAt = computed(() => instant.value)
 export const chapterAt = computed(() => chapterMoment.value?.at)
 /** The objects that the chapter moves off that instant. */
 export const viewedBounds = computed(() => chapterMoment.value?.bounds)
+/** The past instant that the clock shows. Unlike `viewedAt`, it never steps back from one chapter to the next. */
+export const clockAt = computed(() => chapterMoment.value?.reached ?? instant.value)
 /** The past instant that the window shows; undefined while it shows the present. */
 export const viewedAt = computed(() => chapterAt.value ?? instant.value)
 export const isPast = computed(() => viewedAt.value !== undefined)
+
+const startedPods = computed(() => new Set<string>(chapterMoment.value?.started))
+/** Says whether the chapter has started a pod's containers, ahead of its status. */
+export const hasJustStarted = ({ kind, metadata }: ApiObject): boolean =>
+  kind === 'Pod' && startedPods.value.has(`Pod/${metadata.namespace}/${metadata.name}`)
 
 function view(sought: number | undefined, chapter: StoryMoment | undefined): void {
   const before = { at: viewedAt.value, bounds: viewedBounds.value }

@@ -13,6 +13,7 @@ import { useFindings } from './findings.ts'
 import { useLab } from './lab.ts'
 import { useTime } from './time.ts'
 import { isOffered } from '../bridge/availability.ts'
+import { hasJustStarted } from '../bridge/past.ts'
 
 const isReady = (object: ApiObject): boolean =>
   conditionsOf(object).some(({ type, status }) => type === 'Ready' && status === 'True')
@@ -61,6 +62,7 @@ export const useCluster = defineStore('cluster', () => {
    * changes, not when the clock ticks.
    */
   const health = (object: ApiObject, own: Health = cachedHealth(object, time.moment())): Health => {
+    if (hasJustStarted(object)) return { mark: 'pending', sentence: 'Started, and not yet reported as ready' }
     if (own.mark === 'failed' && lab.state?.phase === 'starting') return { ...own, mark: 'pending' }
     const isIdle =
       object.kind === 'Service' && object.apiVersion === 'v1' && own.mark === 'running' && lacksEndpoints(object)

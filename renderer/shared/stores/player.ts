@@ -186,7 +186,6 @@ export const usePlayer = defineStore('player', () => {
     steps: computed(() => stepsOf([...chapters.value, ...asides.value])),
     isAside,
     walked,
-    walkedSteps,
     index,
     chapter,
     /** The step inside the chapter, if the user went in. */

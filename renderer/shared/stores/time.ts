@@ -4,7 +4,7 @@ import { idleClockPeriodMs, type TimeState } from '../../../preload/contract/tim
 import { flushUpdates, holdForTick } from '../bridge/tick.ts'
 import { call } from '../bridge/bridge.ts'
 import { useLatest } from '../bridge/stream.ts'
-import { viewedAt } from '../bridge/past.ts'
+import { clockAt } from '../bridge/past.ts'
 import { usePageHidden } from '../bridge/page-hidden.ts'
 import { useLab } from './lab.ts'
 import { useLesson } from './lessons.ts'
@@ -29,7 +29,7 @@ export const useTime = defineStore('time', () => {
   const speed = computed(() => state.value?.speed ?? 1)
   const paused = computed(() => state.value?.paused ?? false)
   const isIdle = computed(() => state.value?.isIdle === true)
-  const shown = computed(() => viewedAt.value ?? now.value)
+  const shown = computed(() => clockAt.value ?? now.value)
   let receivedAt = 0
   let plainNow = 0
   watch(shown, (next) => (plainNow = next), { flush: 'sync' })

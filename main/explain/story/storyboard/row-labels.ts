@@ -20,15 +20,14 @@ export function foldedLabels({ members, isRemainder }: Pick<RowGroup, 'members' 
   return [`${count} ${plural(shortKind(kind!))}`, `${count} objects`]
 }
 
-/** Names one object. An owned object is known by the end of its name, since its owner's row shows the start. */
+/** Names one object. A pod or an owned object is known by the end of its name, and any other by the start. */
 export function objectLabels(key: ObjectKey, owner: ObjectKey | undefined): Texts {
   const kind = capitalized(shortKind(kindOfKey(key)))
   const name = nameOfKey(key)
-  const starts = [18, 14].filter((length) => length < name.length).map((length) => `${name.slice(0, length)}…`)
-  const ends = [14, 9, 5].filter((length) => length < name.length).map((length) => `…${name.slice(-length)}`)
+  const cut = (kept: number): string => (owner || kind === 'Pod' ? `…${name.slice(-kept)}` : `${name.slice(0, kept)}…`)
   const repeatsOwner = owner !== undefined && name.startsWith(`${nameOfKey(owner)}-`) && name.length > shortNameMax
   const longest = repeatsOwner ? `…${name.slice(name.lastIndexOf('-'))}` : name
-  const forms = owner ? [longest, ...ends] : [longest, ...starts, ...ends]
+  const forms = [longest, ...[14, 9, 5].filter((kept) => kept < name.length).map(cut)]
   return [...new Set(forms.map((form) => `${kind} ${form}`)), kind]
 }
 

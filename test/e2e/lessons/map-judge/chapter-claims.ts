@@ -15,7 +15,9 @@ export type Claim = { readonly object: string } & (
   /** One of `nodes`, in which '' stands for none. */
   | { readonly type: 'on node'; readonly nodes: readonly string[] }
   | { readonly type: 'node state'; readonly isReady: boolean }
-  | { readonly type: 'replicas' | 'pods' | 'endpoints'; readonly count: number }
+  | { readonly type: 'replicas' | 'pods' | 'endpoints' | 'restarts'; readonly count: number }
+  /** How many nodes' agents take part. Its `object` is `process/name`. */
+  | { readonly type: 'agents'; readonly count: number }
   /** The count of a pod's workload agrees with the ready pods beside it. */
   | { readonly type: 'ready pods' }
 )
@@ -67,7 +69,11 @@ const phases: Readonly<Record<string, PodState>> = {
 
 function ofPhase(step: StoryStep): Claim[] {
   const counts = ofKind(step, 'Pod').map((object): Claim => ({ type: 'ready pods', object }))
-  return [...pods(step, phases[step.variant!]!), ...(step.variant === 'Ready' ? counts : [])]
+  const restarts = written<Pod>(step, 'Pod').flatMap((pod): Claim | [] => {
+    const count = (pod.status?.containerStatuses ?? []).reduce((sum, each) => sum + each.restartCount, 0)
+    return count > 0 ? { type: 'restarts', object: keyOf('Pod', pod), count } : []
+  })
+  return [...pods(step, phases[step.variant!]!), ...(step.variant === 'Ready' ? [...counts, ...restarts] : [])]
 }
 
 /** The map draws a static pod of the control plane as its component. */
@@ -163,6 +169,8 @@ function claimsOfSentence(chapter: Chapter): Claim[] {
     object,
     count: figure(count!),
   }))
+  for (const [, name, count] of sentence.matchAll(/(kube-proxy|kubelet) [^.]*? (?:on|from) (\d+) nodes/g))
+    claims.push({ type: 'agents', object: `process/${name}`, count: Number(count) })
   const bound = steps.filter(({ type }) => type === 'bound').flatMap((step) => ofKind(step, 'Pod'))
   const [, targets] = /binds (?:it|them) to ((?:`[^`]+`(?:, | and )?)+)/.exec(sentence) ?? []
   const nodes = targets?.split('`').filter((_, index) => index % 2 === 1)

@@ -101,6 +101,12 @@ function difference(claim: Claim, map: DrawnMap): string | undefined {
       const { length } = podsOf(map, namespace, name).filter(({ mark }) => mark !== 'terminating')
       return unless(length === claim.count, `${length} pods`)
     }
+    case 'restarts':
+      return unless(pod?.restarts === claim.count, pod && `${pod.restarts} restarts`)
+    case 'agents': {
+      const { length } = map.ringed.filter((each) => each.startsWith(`${claim.object}@`))
+      return unless(length === claim.count, `${length} at work`)
+    }
     case 'ready pods':
       return readyPodsDiffer(map, claim.object)
   }
@@ -144,6 +150,25 @@ function standingClaims(told: readonly (readonly Claim[])[], index: number): Cla
   return [...countsIn(told.slice(0, index)).values()].filter(({ object }) => later.has(object) && !own.has(object))
 }
 
+/** Lists what is wrong with a scene, whatever its sentence claims. */
+function flawsOf({ chapter, map, isAside }: Scene, before: Scene | undefined): string[] {
+  const idle = map.owners.filter(({ kind, text }) => kind === 'Service' && /^(0|no) /.test(text))
+  const hasExit = chapter.steps.some(({ type, about }) => type === 'exited' && about.some((key) => podOf(map, key)))
+  const clockBefore = before?.isAside === isAside ? before.map.clock : ''
+  return [
+    ...map.labelsOnWires.map((label) => `the label "${label}" lies on a wire`),
+    ...idle.flatMap(({ name, mark }) =>
+      mark === 'running' ? `Service ${name} is green without a ready endpoint` : [],
+    ),
+    ...(chapter.failed && hasExit && map.red.length === 0 ? ['the chapter is red, but nothing on the map is'] : []),
+    ...(stepsBack(clockBefore, map.clock) ? [`the clock steps back from ${clockBefore} to ${map.clock}`] : []),
+  ]
+}
+
+/** A story may pass midnight. */
+const stepsBack = (from: string, to: string): boolean =>
+  to !== '' && to < from && !(from.startsWith('23') && to.startsWith('00'))
+
 const count = (tally: Record<string, number>, key: string): void => void (tally[key] = (tally[key] ?? 0) + 1)
 
 /** Adds the scenes of one story to `verdict`. */
@@ -154,6 +179,7 @@ export function judgeStory(scenes: readonly Scene[], verdict: Verdict): void {
     const miss = (text: string): number => verdict.misses.push(`${place}: ${text} | ${chapter.sentence}`)
     verdict.chapters++
     for (const type of new Set(unknownTypes(chapter))) miss(`the judge does not know the type "${type}"`)
+    for (const flaw of flawsOf(scene, scenes[index - 1])) miss(flaw)
     const claims = isAside ? claimsOf(chapter) : [...path[index]!, ...standingClaims(path, index)]
     for (const claim of claims) {
       if (!isDrawable(claim, map)) {

@@ -10,6 +10,8 @@ export interface DrawnPod {
   readonly mark: string
   /** The words of its tooltip. */
   readonly label: string
+  /** The restarts that it shows. */
+  readonly restarts: number
 }
 
 /** A Service, or a workload in the strip under the map. */
@@ -18,6 +20,8 @@ export interface DrawnOwner {
   readonly name: string
   /** Its visible words, such as `3 of 4 pods ready` or `3/4`. */
   readonly text: string
+  /** Its state's icon, or ''. */
+  readonly mark: string
 }
 
 export interface DrawnMachine {
@@ -35,6 +39,12 @@ export interface DrawnMap {
   readonly machines: readonly DrawnMachine[]
   /** `process/name@machine`. */
   readonly processes: readonly string[]
+  /** What has a ring, because it takes part in the chapter. The names are those of `red`. */
+  readonly ringed: readonly string[]
+  /** The arrows' labels that lie on a wire, and so seem to belong to it. */
+  readonly labelsOnWires: readonly string[]
+  /** The window's clock, as `hh:mm:ss.mmm`. '' in the present. */
+  readonly clock: string
   /**
    * What has the colour of a failure, or a ring of that colour: `Pod/namespace/name`, `Service/name`, `Node/name`,
    * `process/name@machine`, `arrow`, or else the element's classes.
@@ -72,13 +82,14 @@ function readMap(): DrawnMap {
   function ownerOf(element: Element): DrawnOwner {
     if (element.matches('.service')) {
       const [, kind = '', name = ''] = /^(\w+) (?:[^/:]+\/)?([^:]+):/.exec(labelOf(element.querySelector('.open')))!
-      return { kind, name, text: textOf(element.querySelector('.facts')) }
+      return { kind, name, text: textOf(element.querySelector('.facts')), mark: markOf(element) }
     }
     const [, name = ''] = /\/([^:]+):/.exec(element.getAttribute('title')!)!
     return {
       kind: textOf(element.querySelector('.third')),
       name,
       text: textOf(element.querySelector(':scope > .fact.second')),
+      mark: markOf(element),
     }
   }
 
@@ -129,10 +140,33 @@ function readMap(): DrawnMap {
     return colours.some((colour) => reds.includes(rgbOf(colour)))
   }
 
+  const wirePoints = (all('.wires g:not(.quiet) .line, .spotlight .line') as SVGPathElement[]).flatMap((path) => {
+    const [origin, ground] = [path.ownerSVGElement!.getBoundingClientRect(), path.closest<HTMLElement>('.ground')!]
+    const scale = origin.width / Number.parseFloat(ground.style.width)
+    return Array.from({ length: Math.ceil(path.getTotalLength() / 12) }, (_, index) => {
+      const { x, y } = path.getPointAtLength(index * 12)
+      return { x: origin.x + x * scale, y: origin.y + y * scale }
+    })
+  })
+  function isOnWire(label: Element): boolean {
+    const { left, right, top, bottom } = label.getBoundingClientRect()
+    return wirePoints.some(({ x, y }) => left < x && x < right && top < y && y < bottom)
+  }
+
   return {
     pods: all(podSelector).map((pod) => {
       const machine = pod.matches('.pod') ? under(pod, '.machine') : undefined
-      return { key: podKey(pod), node: machine ? machineName(machine) : '', mark: markOf(pod), label: labelOf(pod) }
+      const restarts = [...pod.querySelectorAll('.restarts')].reduce(
+        (sum, each) => sum + Number.parseInt(textOf(each)),
+        0,
+      )
+      return {
+        key: podKey(pod),
+        node: machine ? machineName(machine) : '',
+        mark: markOf(pod),
+        label: labelOf(pod),
+        restarts,
+      }
     }),
     groups: all('.group.map-cell').map((group) => group.getAttribute('title')!),
     owners: all(ownerSelector).map(ownerOf),
@@ -142,6 +176,9 @@ function readMap(): DrawnMap {
       text: `${labelOf(head)} ${textOf(head.closest('.machine'))}`,
     })),
     processes: all('.process').map(nameOf),
+    ringed: all('.spotlight rect').map(nameOf),
+    labelsOnWires: all('.arrow-label').filter(isOnWire).map(textOf),
+    clock: /\d\d:\d\d:\d\d\.\d{3}/.exec(textOf(document.querySelector('header')))?.[0] ?? '',
     red: [...new Set(all('.ground *, [aria-label="Your workloads"] *').filter(isRed).map(nameOf))],
   }
 }

@@ -151,7 +151,8 @@ function staticPodsRestarted(outcome: StoryOutcome): Achievement | undefined {
 
 function containerRestarted({ events, isUnrelated }: StoryOutcome): Achievement | undefined {
   const restart = events.filter(isOf('called')).findLast(({ act, about }) => act.isRestart && !isUnrelated(about[0]!))
-  return restart && { title: prose`Container ${code(restart.act.call.container)} was restarted` }
+  const container = restart && prose`Container ${code(restart.act.call.container)} of ${nameOf(restart.about[0]!)}`
+  return titled(container && prose`${container} was restarted`)
 }
 
 function workloadSettled(outcome: StoryOutcome): Achievement | undefined {
