@@ -52,8 +52,14 @@ const navigation = useNavigation()
 const player = usePlayer()
 
 const name = computed(() => props.pod.metadata.name)
+/** The story marks a container's exit as trouble, whatever its code, if the container should have kept running. */
+const hasExited = computed(() => {
+  const steps = player.inner ? [player.inner] : (player.chapter?.steps ?? [])
+  return player.step?.failed && steps.some(({ type, about }) => type === 'exited' && about.includes(key.value))
+})
 const health = computed(() => {
   const own = cluster.health(props.pod)
+  if (props.quiet && hasExited.value && own.mark !== 'terminating') return { ...own, mark: 'failed' as const }
   // The node controller can withhold readiness from running containers, and a chapter has no finding that marks it.
   return props.quiet && own.mark === 'running' && !isReady(props.pod) ? { ...own, mark: 'pending' as const } : own
 })

@@ -24,6 +24,10 @@ test('a pod under its owner is known by the end of its name', () => {
   expect(objectLabels('Pod/default/web-5d4f7c9b8-abcde', undefined)[0]).toBe('Pod web-5d4f7c9b8-abcde')
 })
 
+test('a workload keeps the start of its name', () => {
+  expect(objectLabels('Deployment/default/nginx-deployment', undefined)).toContain('Deployment nginx-dep…')
+})
+
 test('two ReplicaSets are told apart by their age, or else by their revision', () => {
   const set = (revision: number, time?: number): Version[] => {
     const metadata = { name: 'a', annotations: { 'deployment.kubernetes.io/revision': String(revision) } }
