@@ -18,6 +18,17 @@ test.each([
   expect(missesOf(selector).map((miss) => [missText(miss), miss.typo?.meant])).toEqual([[text, meant]])
 })
 
+test.each([
+  ['app=wbe', 'typo'],
+  ['ap=web', 'typo'],
+  ['run=web', 'other-key'],
+  ['ap=api', 'different'],
+  ['app notin (web)', 'different'],
+  ['tier=front', 'missing'],
+])('the kind of miss of %s is %s', (selector, kind) => {
+  expect(missesOf(selector)).toMatchObject([{ kind }])
+})
+
 test('a typo is nearer than another value, which is nearer than two misses', () => {
   const distances = ['app=web', 'app=wbe', 'app=api', 'app=wbe,version=v2'].map((each) => missDistance(missesOf(each)))
   expect(distances).toEqual([...new Set(distances)].sort((a, b) => a - b))

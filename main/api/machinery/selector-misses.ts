@@ -14,6 +14,8 @@ import { matchesNodeSelectorTerm } from './node-selector.ts'
 
 /** An unmet requirement, with the label that is most like it. */
 export interface LabelMiss {
+  /** `other-key` means that a wanted value is there, under a key that is not a typo for the requirement's. */
+  readonly kind: 'typo' | 'other-key' | 'different' | 'missing'
   /** The requirement's key. */
   readonly key: string
   /** The requirement as text, such as `app=web`. */
@@ -31,13 +33,15 @@ function missOf(requirement: Requirement, labels: Labels): LabelMiss {
   const keys = Object.keys(labels)
   const nearKey = Object.hasOwn(labels, key) ? undefined : nearestName(key, keys)
   const foundKey = Object.hasOwn(labels, key) ? key : (nearKey ?? keys.find((each) => values.includes(labels[each]!)))
-  if (foundKey === undefined) return { key, wanted, found: undefined, foundKey, typo: undefined }
+  if (foundKey === undefined) return { kind: 'missing', key, wanted, found: undefined, foundKey, typo: undefined }
   const value = labels[foundKey]!
   const nearValue = foundKey === key && /^(==?|in)$/.test(operator) && values.find((each) => isNear(each, value))
   const isKeyTypo = nearKey && matchesSelector({ requirements: [{ ...requirement, key: nearKey }] }, labels)
   const keyTypo = isKeyTypo ? { written: key, meant: nearKey } : undefined
   const typo = nearValue ? { written: nearValue, meant: value } : keyTypo
-  return { key, wanted, found: `${foundKey}=${value}`, foundKey, typo }
+  const miss = { key, wanted, found: `${foundKey}=${value}`, foundKey, typo }
+  if (typo) return { kind: 'typo', ...miss }
+  return { kind: foundKey !== key && values.includes(value) ? 'other-key' : 'different', ...miss }
 }
 
 export function labelMisses({ requirements }: Selector, labels: Labels = {}): LabelMiss[] {

@@ -5,7 +5,7 @@ import { prose, type Prose } from '../../../text/marked-text.ts'
 import { memo } from '../../objects/memo.ts'
 import type { ApiObject } from '../../objects/object.ts'
 import { selectsPodsOf } from '../../objects/relations/future-pods.ts'
-import { nearestMiss } from '../../objects/relations/selector-search.ts'
+import { nearestMiss, type NearMiss } from '../../objects/relations/selector-search.ts'
 import { causedByComponent } from '../component-cause.ts'
 import {
   causedBy,
@@ -30,9 +30,14 @@ import { emptyByDesign } from './conventions.ts'
 import { targetPortMismatch } from './target-port.ts'
 
 type Service = Stored<'Service'>
+type Workload = Stored<'Deployment' | 'StatefulSet' | 'DaemonSet' | 'ReplicaSet'>
 
 /** A running controller publishes an address within this time. */
 export const unclaimedSeconds = 10
+/** A controller that has reported an event is at work on the address, so it gets longer. */
+const provisioningSeconds = 60
+/** A new Service's workload may be further down in the same manifest, and arrives within this time. */
+const sameManifestSeconds = 3
 
 const gaps = memo<EndpointGap | undefined>()
 
@@ -41,6 +46,11 @@ export function gapOf(service: Service, pods: readonly Stored<'Pod'>[]): Endpoin
   return gaps(service, pods, () => endpointGap(service, pods))
 }
 
+/**
+ * Reports the first fault that applies. A `targetPort` that is certainly wrong comes before unready pods, because it
+ * fails even when they are ready. One that is only suspected (a warning) comes after the pods' own faults and a port
+ * that is seen to be closed. Faults that leave some way to reach the Service come last.
+ */
 export function diagnoseService(service: Service, context: Context): RuleResult {
   const { snapshot } = context
   if (!hasSelector(service) || !snapshot.knows('Pod')) return undefined
@@ -52,8 +62,8 @@ export function diagnoseService(service: Service, context: Context): RuleResult 
   if (gap === 'not-ready' && !service.spec?.publishNotReadyAddresses)
     return causedBy(context, pods, prose`${titleOf(service)} has no ready endpoints.`) ?? mismatch
   const closed = diagnoseClosedPort(service, mismatch !== undefined, context)
+  if (closed) return causedByGateway(service, context) ?? closed
   return (
-    (closed && (causedByGateway(service, context) ?? closed)) ??
     mismatch ??
     withoutRules(service, snapshot) ??
     diagnoseClosedEndpoint(service, context) ??
@@ -64,7 +74,8 @@ export function diagnoseService(service: Service, context: Context): RuleResult 
 function withoutAddress(service: Service, snapshot: Snapshot): RuleResult {
   if (service.spec?.type !== 'LoadBalancer' || service.status?.loadBalancer?.ingress?.length) return undefined
   const [event] = snapshot.events(service, /LoadBalancer|AllocationFailed/)
-  if (snapshot.secondsSince(service.metadata.creationTimestamp) < (event ? 60 : unclaimedSeconds)) return undefined
+  if (snapshot.secondsSince(service.metadata.creationTimestamp) < (event ? provisioningSeconds : unclaimedSeconds))
+    return undefined
   return {
     code: 'no-address',
     reason: 'External IP pending',
@@ -104,7 +115,7 @@ function withoutRules(service: Service, snapshot: Snapshot): RuleResult {
 function workloadsBehind(
   { metadata: { namespace }, spec: { selector } = {} }: Service,
   snapshot: Snapshot,
-): Stored<'Deployment' | 'StatefulSet' | 'DaemonSet' | 'ReplicaSet'>[] {
+): Workload[] {
   const found = (['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet'] as const)
     .flatMap((kind) => snapshot.withLabels(kind, namespace, selector))
     .filter(({ kind, metadata }) => kind !== 'ReplicaSet' || metadata.ownerReferences?.[0]?.kind !== 'Deployment')
@@ -134,45 +145,49 @@ function isCalled({ spec }: Service, snapshot: Snapshot): boolean {
 
 function noPods(service: Service, context: Context): RuleResult {
   const { snapshot } = context
-  const { namespace } = service.metadata
-  const selector = service.spec?.selector ?? {}
   const workloads = workloadsBehind(service, snapshot)
+  if (workloads.length === 0) return selectorMiss(service, snapshot)
   const idle = workloads.find(({ spec }) => spec && 'replicas' in spec && spec.replicas === 0)
-  if (idle && workloads.length === 1) {
-    return {
-      code: 'scaled-to-zero',
-      reason: 'Scaled to zero',
-      warning: true,
-      denial: `${namespace}/${idle.kind}/${idle.metadata.name} scaled to zero`,
-      cause: prose`${titleOf(service)} has no endpoints, because ${titleOf(idle)} is scaled to zero.`,
-      suspects: [fieldOf(idle, 'spec.replicas')],
-      evidence: evidence(`spec.replicas of the ${idle.kind}`, 0),
-      next: kubectl('scale', idle, `Scale the ${idle.kind} to one replica`, { '--replicas=': 1 }),
-    }
+  if (idle && workloads.length === 1) return scaledToZero(service, idle)
+  const mismatch = targetPortMismatch(service, workloads.map(futurePod), snapshot)
+  if (mismatch?.warning === false) return mismatch
+  return causedBy(context, workloads, prose`${titleOf(service)} has no endpoints.`)
+}
+
+function scaledToZero(service: Service, idle: Workload): RuleResult {
+  return {
+    code: 'scaled-to-zero',
+    reason: 'Scaled to zero',
+    warning: true,
+    denial: `${service.metadata.namespace}/${idle.kind}/${idle.metadata.name} scaled to zero`,
+    cause: prose`${titleOf(service)} has no endpoints, because ${titleOf(idle)} is scaled to zero.`,
+    suspects: [fieldOf(idle, 'spec.replicas')],
+    evidence: evidence(`spec.replicas of the ${idle.kind}`, 0),
+    next: kubectl('scale', idle, `Scale the ${idle.kind} to one replica`, { '--replicas=': 1 }),
   }
-  if (workloads.length > 0) {
-    const mismatch = targetPortMismatch(service, workloads.map(futurePod), snapshot)
-    return mismatch?.warning === false
-      ? mismatch
-      : causedBy(context, workloads, prose`${titleOf(service)} has no endpoints.`)
-  }
-  // Its workload may be further down in the same manifest.
-  const { creationTimestamp } = service.metadata
-  if (creationTimestamp && snapshot.secondsSince(creationTimestamp) < 3) return undefined
-  const design = emptyByDesign(service, snapshot)
-  if (design === 'intended' && !isCalled(service, snapshot)) return undefined
+}
+
+function nearestPod({ metadata: { namespace }, spec }: Service, snapshot: Snapshot): NearMiss | undefined {
+  const selector = spec?.selector ?? {}
   // `kubectl run` labels a pod `run=web`, and `kubectl create service` selects `app=web`.
   const values = Object.values(selector)
   const namesakes = values.length === 1 ? snapshot.withLabels('Pod', namespace, { run: values[0]! }) : []
-  const nearest = nearestMiss(
-    selectorFromSet(selector),
-    namesakes.length > 0 ? namesakes : snapshot.list('Pod', namespace),
-  )
+  return nearestMiss(selectorFromSet(selector), namesakes.length > 0 ? namesakes : snapshot.list('Pod', namespace))
+}
+
+/** Reports a selector that matches neither a pod nor a workload's template. */
+function selectorMiss(service: Service, snapshot: Snapshot): RuleResult {
+  const { namespace, creationTimestamp } = service.metadata
+  if (creationTimestamp && snapshot.secondsSince(creationTimestamp) < sameManifestSeconds) return undefined
+  const design = emptyByDesign(service, snapshot)
+  if (design === 'intended' && !isCalled(service, snapshot)) return undefined
+  const selector = service.spec?.selector ?? {}
+  const nearest = nearestPod(service, snapshot)
   const [difference] = nearest?.differences ?? []
   const key = difference?.key ?? Object.keys(selector)[0] ?? ''
   const label = difference?.foundKey
   const isOnlyMiss = nearest?.differences.length === 1
-  const isTypo = isOnlyMiss && (difference?.typo !== undefined || difference?.found === `${label}=${selector[key]}`)
+  const isTypo = isOnlyMiss && (difference?.kind === 'typo' || difference?.kind === 'other-key')
   const owner = nearest && titleOf(workloadOf(nearest.object, snapshot))
   let hint: Prose = ''
   if (isTypo) hint = prose` ${owner} has the similar label ${code(difference?.found)}.`

@@ -55,6 +55,7 @@ export class ServiceReader {
       this.#isCurrent = new WeakMap()
     }
     const isSettled = network.kernel.now() - this.#seen.since >= syncGraceMs
+    // The Service alone decides whether it gets any rules, so a nameless node and no slices are enough to ask.
     const needsRules = rulesForService(service, [], { name: '', zone: '' }).length > 0
     const nodeFaults: Record<string, 'down' | 'missing' | 'outdated'> = {}
     const running: NetworkStack[] = []
@@ -109,6 +110,7 @@ function hostsOf(
         .slice(0, socketsMax),
     }
   }
+  // Replicas usually look alike, so equal hosts share one entry, which keeps the feed's messages small.
   const hosts = new Map<string, EndpointHost & { readonly addresses: string[] }>()
   const addresses = slices.flatMap(({ endpoints }) => endpoints ?? []).flatMap((each) => each.addresses[0] ?? [])
   for (const address of new Set(addresses.slice(0, addressesMax))) {

@@ -2,16 +2,35 @@ import type { ContainerInterior } from '../../../../preload/contract/topics/pod-
 import type { Container } from '../../../node/runtime/container.ts'
 
 const sampleMs = 5_000
+/** A rate is averaged over at least this time, so that one short burst does not look like a high load. */
+const windowMinMs = 1_000
+const millicoresPerCore = 1_000
 const periodsMin = 40
 const mebibyte = 2 ** 20
 
-interface Sample {
+interface CpuReading {
   readonly time: number
+  /** The CPU time that the container has used since it started. */
   readonly cpuMs: number
-  readonly cpuMillis: number
+}
+
+interface Sample extends CpuReading {
+  /** The rate of use since the reading before. */
+  readonly millicores: number
   readonly periods: number
   readonly throttledPeriods: number
   readonly throttledShare: number
+}
+
+/** Chooses what a first sample is compared with: the runtime's last reading if it is old enough, or else the start. */
+function firstBaseline({ lastUsage, startedAt }: Container, now: number): CpuReading {
+  if (lastUsage && now - lastUsage.time >= windowMinMs) return lastUsage
+  return { time: startedAt, cpuMs: 0 }
+}
+
+function millicoresBetween(from: CpuReading, to: CpuReading): number {
+  const usedMs = Math.max(0, to.cpuMs - from.cpuMs)
+  return Math.round((millicoresPerCore * usedMs) / Math.max(windowMinMs, to.time - from.time))
 }
 
 /** Keeps its own CPU samples, because the runtime's decide what the metrics API reports. */
@@ -19,22 +38,21 @@ export class UsageMeter {
   readonly #samples = new WeakMap<Container, Sample>()
 
   read(container: Container, now: number): ContainerInterior['usage'] {
-    const { processes, lastUsage, startedAt } = container
+    const { processes } = container
     if (!processes) return undefined
-    const own = this.#samples.get(container)
-    const from = own ?? (lastUsage && now - lastUsage.time >= 1_000 ? lastUsage : { time: startedAt, cpuMs: 0 })
-    const { cpuMs } = processes
-    const elapsedMs = now - from.time
-    let sample = own
-    if (!sample || elapsedMs >= sampleMs) {
-      const cpuMillis = Math.round((1_000 * Math.max(0, cpuMs - from.cpuMs)) / Math.max(1_000, elapsedMs))
+    const reading: CpuReading = { time: now, cpuMs: processes.cpuMs }
+    const previous = this.#samples.get(container)
+    let sample = previous
+    if (!sample || now - sample.time >= sampleMs) {
+      const millicores = millicoresBetween(previous ?? firstBaseline(container, now), reading)
       const counts = processes.peekThrottling()
       // An idle container has no periods, so a share of a few says little.
-      const periods = Math.max(periodsMin, counts.periods - (own?.periods ?? 0))
-      const throttledShare = Math.min(1, (counts.throttledPeriods - (own?.throttledPeriods ?? 0)) / periods)
-      this.#samples.set(container, (sample = { time: now, cpuMs, cpuMillis, ...counts, throttledShare }))
+      const periods = Math.max(periodsMin, counts.periods - (previous?.periods ?? 0))
+      const throttledShare = Math.min(1, (counts.throttledPeriods - (previous?.throttledPeriods ?? 0)) / periods)
+      sample = { ...reading, millicores, ...counts, throttledShare }
+      this.#samples.set(container, sample)
     }
-    const { cpuMillis, throttledShare } = sample
-    return { cpuMillis, throttledShare, memoryBytes: Math.ceil(processes.workingSetBytes / mebibyte) * mebibyte }
+    const memoryBytes = Math.ceil(processes.workingSetBytes / mebibyte) * mebibyte
+    return { cpuMillis: sample.millicores, throttledShare: sample.throttledShare, memoryBytes }
   }
 }

@@ -20,6 +20,9 @@ const openingBrace = 0x7b
 const encoder = new TextEncoder()
 const decoder = new TextDecoder()
 
+/** Tells an object's JSON from an encrypted value, which starts with its provider's prefix. */
+const isPlainJson = (value: Uint8Array): boolean => value[0] === openingBrace
+
 /** Finds the version that a write made, or -1. A deletion has no revision, so it is what follows the last earlier one. */
 export function indexOfWrite(versions: readonly StoredVersion<Stored>[], revision: number): number {
   const written = versions.findIndex(({ value }) => value?.modRevision === revision)
@@ -28,10 +31,21 @@ export function indexOfWrite(versions: readonly StoredVersion<Stored>[], revisio
   return next > 0 && versions[next] && !versions[next].value ? next : -1
 }
 
+/**
+ * Chooses the version that a story shows at a time. It starts from the clock, steps back before a write that the story
+ * has yet to tell, and steps forward to one that it has told. A write that the history lacks sets no bound.
+ */
 function versionWithin(versions: readonly StoredVersion<Stored>[], at: number, bounds: Bounds): Stored | undefined {
-  const [told = -1, untold = -1] = [bounds.told, bounds.untold].map((each) => each && indexOfWrite(versions, each))
-  const byClock = versions.findLastIndex(({ time }) => time <= at)
-  return versions[Math.max(told, untold < 0 ? byClock : Math.min(byClock, untold - 1))]?.value
+  const find = (revision: number | undefined): number | undefined => {
+    const index = revision && indexOfWrite(versions, revision)
+    return index === -1 ? undefined : index
+  }
+  const firstUntold = find(bounds.untold)
+  const lastTold = find(bounds.told)
+  let shown = versions.findLastIndex(({ time }) => time <= at)
+  if (firstUntold !== undefined && shown >= firstUntold) shown = firstUntold - 1
+  if (lastTold !== undefined && shown < lastTold) shown = lastTold
+  return versions[shown]?.value
 }
 
 export const decoded = ({ value, modRevision }: Stored): KubeObject =>
@@ -44,7 +58,8 @@ export class ObjectHistory {
   readonly versions: VersionStore<Stored>
   /** Keyed by machine and storage prefix. */
   readonly #caches = new Map<string, Map<string, CacheChange>>()
-  #followed = ''
+  /** The machine whose caches the newest versions came from. */
+  #recordedMachine = ''
 
   constructor(retention: Retention) {
     this.versions = new VersionStore(retention)
@@ -53,18 +68,26 @@ export class ObjectHistory {
   /** Ignores a change on a machine other than `followed`. */
   record(change: CacheChange, followed: string | undefined, now: number): void {
     const { machine, kind, event } = change
-    let caches = this.#caches.get(machine)
-    if (!caches) this.#caches.set(machine, (caches = new Map<string, CacheChange>()))
-    if (!event) caches.set(kind.storagePrefix!, change)
+    const caches = this.#caches.get(machine) ?? new Map<string, CacheChange>()
+    this.#caches.set(machine, caches)
+    const isRelist = !event
+    if (isRelist) caches.set(kind.storagePrefix!, change)
     if (machine !== followed) return
-    if (machine !== this.#followed) for (const each of caches.values()) this.#resync(each, now)
-    else if (event) this.#copy(change, cacheKey(event.object.metadata.namespace, event.object.metadata.name!), now)
-    else this.#resync(change, now)
-    this.#followed = machine
+    const hasSwitchedServer = machine !== this.#recordedMachine
+    if (hasSwitchedServer) {
+      // Its earlier changes were ignored, so any kind may differ.
+      for (const each of caches.values()) this.#resync(each, now)
+    } else if (isRelist) {
+      this.#resync(change, now)
+    } else {
+      const { namespace, name } = event.object.metadata
+      this.#copy(change, cacheKey(namespace, name!), now)
+    }
+    this.#recordedMachine = machine
   }
 
   storedKind(group: string, plural: string): Kind | undefined {
-    const caches = [...(this.#caches.get(this.#followed)?.values() ?? [])]
+    const caches = [...(this.#caches.get(this.#recordedMachine)?.values() ?? [])]
     return caches.find(({ kind }) => kind.group === group && kind.plural === plural)?.kind
   }
 
@@ -101,10 +124,13 @@ export class ObjectHistory {
   }
 
   inventory(since: number, time: number): KindInventory[] {
-    return [...(this.#caches.get(this.#followed) ?? [])].map(([storagePrefix, { kind }]) => {
-      const [unchanged, changed]: [string[], string[]] = [[], []]
-      for (const [key, stored] of this.versions.at(storagePrefix, time))
-        (stored === this.versions.get(storagePrefix, key, since) ? unchanged : changed).push(key)
+    return [...(this.#caches.get(this.#recordedMachine) ?? [])].map(([storagePrefix, { kind }]) => {
+      const unchanged: string[] = []
+      const changed: string[] = []
+      for (const [key, stored] of this.versions.at(storagePrefix, time)) {
+        if (stored === this.versions.get(storagePrefix, key, since)) unchanged.push(key)
+        else changed.push(key)
+      }
       return { storagePrefix, group: kind.group, kind: kind.kind, unchanged, changed }
     })
   }
@@ -124,7 +150,7 @@ export class ObjectHistory {
   #copy({ kind, cache }: CacheChange, key: string, now: number): void {
     let stored: Stored | undefined = cache.entry(key)
     // The history may outlive the encryption key, so encrypted values are stored decrypted.
-    if (stored && stored.value[0] !== openingBrace) {
+    if (stored && !isPlainJson(stored.value)) {
       try {
         stored = { modRevision: stored.modRevision, value: encoder.encode(JSON.stringify(cache.get(key))) }
       } catch {

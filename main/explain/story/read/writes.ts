@@ -15,7 +15,7 @@ import { observed, type Act, type Observation } from '../acts/event.ts'
 import { literal, prose, type Prose } from '../../../text/marked-text.ts'
 import { actorNamed, componentOf } from './actors.ts'
 import { attribute } from './attribute.ts'
-import { workRecords } from './work-records.ts'
+import { workRecords, type WorkRecords } from './work-records.ts'
 
 /** For the pictures that draw only some kinds. */
 const drawnKinds: Readonly<Partial<Record<ComponentName, readonly string[]>>> = {
@@ -24,12 +24,14 @@ const drawnKinds: Readonly<Partial<Record<ComponentName, readonly string[]>>> = 
   cloud: ['Service', 'Node', 'Event'],
 }
 
+interface Sender {
+  readonly actor: string
+  /** Its `process@machine`. */
+  readonly where: string
+}
+
 /** Names the sender by its authenticated user, and takes its process from the work that sent the request. */
-function senderOf(
-  { span, work }: RequestFacts,
-  controller: string | undefined,
-  tool: string | undefined,
-): { actor: string; where: string } {
+function senderOf({ span, work }: RequestFacts, controller: string | undefined, tool: string | undefined): Sender {
   const user = attribute(span, 'user')
   const account = user.slice(user.lastIndexOf(':') + 1)
   // Several controllers share this account.
@@ -38,7 +40,9 @@ function senderOf(
   if (user.startsWith('system:bootstrap:')) return { actor: 'joining kubelet', where: 'kubeadm@' }
   if (tool === 'kubeadm' && !user.startsWith('system:')) return { actor: tool, where: `${tool}@` }
   if (user === 'system:apiserver') return { actor: 'API server', where: span.where }
-  return { actor: actorNamed(name), where: work && processOf(work.where) !== 'kubelet' ? work.where : `${name}@` }
+  // A kubelet signs in as its node, so a kubelet's work here is not the sender's own.
+  const isOwnWork = work !== undefined && processOf(work.where) !== 'kubelet'
+  return { actor: actorNamed(name), where: isOwnWork ? work.where : `${name}@` }
 }
 
 /** The writes of the components' requests. */
@@ -49,57 +53,86 @@ export function readWrites(records: readonly StoredRecord[], selection: Selectio
   return records.flatMap((record) => {
     const { request } = record
     if (!request || request.userRoot) return []
-    const { span, work, cause, calls } = request
-    const { actor, where } = senderOf(request, workOf.controllerOf(request), record.command?.start?.argv[0])
-    const sender = componentOf(where)
-    const subresource = /\/(status|binding|scale)$/.exec(span.name)?.[1]
-    return request.writes.flatMap((write): Observation[] => {
-      if (isSideEffect(span, write.etcdKey)) return []
-      // An operator has no picture of its own, but its request has. So has a write that its sender's picture lacks.
-      const component = sender && (drawnKinds[sender]?.includes(write.kind) ?? true) ? sender : 'api-server'
-      const etcd = calls.find(({ name }) => name === `KV/Txn ${write.etcdKey}`)
-      const label = `${attribute(span, 'verb')} ${subresource ?? write.kind}`
-      const hops: Hop[] = [{ from: where, to: span.where, kind: 'write', label }]
-      // A component watches the API server that it writes to.
-      if (cause && actor !== 'kubelet')
-        hops.unshift({ from: span.where, to: where, kind: 'watch', label: `watch ${cause.kind}` })
-      const stores = write.effect.type === 'deleted' ? 'delete' : 'put'
-      if (etcd) hops.push({ from: span.where, to: etcd.where, kind: 'storage', label: stores })
-      const behind = workOf.recordBehind(record, write)
-      const workId = behind?.spanId ?? work?.id
-      const event = observed(record, {
-        order: etcd?.id ?? span.id,
-        time: span.end ?? record.time,
-        actor,
-        act: write.effect,
-        subject: nameOfKey(write.object),
-        about: objectsOf(write),
-        saw: behind?.kind === 'decision' ? schedulerReason(behind as StoredRecord<'decision'>, write) : write.reason,
-        rules: behind?.kind === 'decision' ? factsOf(behind as StoredRecord<'decision'>).rules : undefined,
-        write,
-        picture: {
-          component,
-          process: component === 'api-server' ? span.where : where,
-          spanIds: workId && component !== 'kubelet' ? [span.id, workId] : [span.id],
-          hops,
-          facts: workFacts(work),
-        },
-      })
+    const sender = senderOf(request, workOf.controllerOf(request), record.command?.start?.argv[0])
+    const writes = request.writes.filter(({ etcdKey }) => !isSideEffect(request.span, etcdKey))
+    return writes.flatMap((write) => {
+      const event = observeWrite(record, request, write, sender, workOf)
       const acts = endpointActs(write, pod)
       return acts.length > 0 ? acts.map((act) => ({ ...event, act })) : [event]
     })
   })
 }
 
+function observeWrite(
+  record: StoredRecord,
+  request: RequestFacts,
+  write: WriteFacts,
+  sender: Sender,
+  workOf: WorkRecords,
+): Observation {
+  const { span, work, calls } = request
+  const etcd = calls.find(({ name }) => name === `KV/Txn ${write.etcdKey}`)
+  const behind = workOf.recordBehind(record, write)
+  const decision = behind?.kind === 'decision' ? (behind as StoredRecord<'decision'>) : undefined
+  const component = pictureFor(sender, write)
+  // The kubelet's picture finds its pod by the step's objects, and needs no span of the work.
+  const workId = component === 'kubelet' ? undefined : (behind?.spanId ?? work?.id)
+  return observed(record, {
+    order: etcd?.id ?? span.id,
+    time: span.end ?? record.time,
+    actor: sender.actor,
+    act: write.effect,
+    subject: nameOfKey(write.object),
+    about: objectsOf(write),
+    saw: decision ? schedulerReason(decision, write) : write.reason,
+    rules: decision && factsOf(decision).rules,
+    write,
+    picture: {
+      component,
+      process: component === 'api-server' ? span.where : sender.where,
+      spanIds: workId ? [span.id, workId] : [span.id],
+      hops: hopsOf(request, write, sender, etcd),
+      facts: workFacts(work),
+    },
+  })
+}
+
+/**
+ * Chooses the sender's picture if that draws the written kind. Otherwise the API server's picture shows the request, as
+ * it does for a sender that has no picture, such as an operator.
+ */
+function pictureFor({ where }: Sender, { kind }: WriteFacts): ComponentName {
+  const component = componentOf(where)
+  if (!component) return 'api-server'
+  const kinds = drawnKinds[component]
+  return !kinds || kinds.includes(kind) ? component : 'api-server'
+}
+
+/** Lists the watch event that woke the sender, its request, and the API server's call to etcd. */
+function hopsOf({ span, cause }: RequestFacts, write: WriteFacts, sender: Sender, etcd: Span | undefined): Hop[] {
+  const server = span.where
+  const hops: Hop[] = []
+  // A component watches the API server that it writes to. A kubelet reports what happened on its node, which is not a
+  // reply to the watch event that began its work.
+  if (cause && sender.actor !== 'kubelet')
+    hops.push({ from: server, to: sender.where, kind: 'watch', label: `watch ${cause.kind}` })
+  const target = /\/(status|binding|scale)$/.exec(span.name)?.[1] ?? write.kind
+  hops.push({ from: sender.where, to: server, kind: 'write', label: `${attribute(span, 'verb')} ${target}` })
+  const operation = write.effect.type === 'deleted' ? 'delete' : 'put'
+  if (etcd) hops.push({ from: server, to: etcd.where, kind: 'storage', label: operation })
+  return hops
+}
+
 function schedulerReason(record: StoredRecord<'decision'>, { effect }: WriteFacts): Prose | undefined {
-  if (effect.type === 'bound') {
-    const decision = factsOf(record)
-    const reasons = new Set(
-      decision.feasible === 1 && !decision.rules ? decision.rejected.flatMap((each) => each.reasons) : [],
-    )
-    return prose`${choiceReason(decision)}${reasons.size > 0 ? prose`. For the other nodes, the filters reported: ${literal(proseList([...reasons]))}` : ''}`
-  }
-  return isRemoval(effect.type) ? preemptionReason(factsOf(record)) : undefined
+  if (isRemoval(effect.type)) return preemptionReason(factsOf(record))
+  if (effect.type !== 'bound') return undefined
+  const decision = factsOf(record)
+  const choice = choiceReason(decision)
+  const reasons = new Set(
+    decision.feasible === 1 && !decision.rules ? decision.rejected.flatMap((each) => each.reasons) : [],
+  )
+  if (reasons.size === 0) return choice
+  return prose`${choice}. For the other nodes, the filters reported: ${literal(proseList([...reasons]))}`
 }
 
 /** In a pod's story, only that pod counts. */

@@ -29,10 +29,14 @@ const column = { min: 132, max: 280, gap: 10 }
 const lineHeight = 16
 const padding = 5
 const boxTextMax = 340
+/** The part of the picture's width that a box's text leaves for the margins, the mark and the box's padding. */
+const boxTextInset = 90
+/** The width of a monospace character, as a share of the font size. */
+const monoWidthEm = 0.61
 const headWidthMax = 230
 const gap = { min: 2, max: 16 }
 
-const monoWidth = (text: string): number => Math.ceil([...text].length * fontSize * 0.61)
+const monoWidth = (text: string): number => Math.ceil([...text].length * fontSize * monoWidthEm)
 const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value))
 
 /** A line may break after a space or a name's punctuation. */
@@ -77,7 +81,7 @@ function drawParties(parties: readonly CallParty[], { pitch, centreOf }: Columns
 }
 
 function drawBox(box: CallBox, y: number, columns: Columns): CallDrawing['boxes'][number] {
-  const textRoom = Math.min(boxTextMax, columns.width - 90)
+  const textRoom = Math.min(boxTextMax, columns.width - boxTextInset)
   const lines = box.lines.flatMap((text, line) => linesOf(text, textRoom).map((part) => ({ part, line })))
   const parts = lines.map(({ part }) => part)
   const width = Math.max(...parts.map((part) => textWidth(part))) + 2 * markRadius + 12
@@ -88,7 +92,7 @@ function drawBox(box: CallBox, y: number, columns: Columns): CallDrawing['boxes'
 
 /** Cuts the middle out of a text that is wider than the picture. */
 function arrowText({ text }: CallArrow, { width }: Columns): string {
-  const most = Math.floor((width - 2 * margin) / (fontSize * 0.61))
+  const most = Math.floor((width - 2 * margin) / (fontSize * monoWidthEm))
   return text.length > most ? `${text.slice(0, most - 25)}…${text.slice(-24)}` : text
 }
 
