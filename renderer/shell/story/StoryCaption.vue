@@ -192,6 +192,9 @@ const picture = computed(() => subject.isOnMap && player.step?.component)
   border-radius: var(--radius-large);
   background: var(--depth-2);
 }
+p[data-cut]::after {
+  content: '\a0[…]';
+}
 /* Room for three lines, so that the map keeps its size from chapter to chapter. */
 .open {
   display: grid;

@@ -197,6 +197,7 @@ export class MachineRecords {
       const effect = done === 'removed' ? outageText(program, this.#apiServers.size < 2) : ''
       const words = {
         step: `Manifest ${done}`,
+        state: `manifest ${done}`,
         effect,
         sentence: prose`You ${does} ${code(path)} on ${code(machine)}.`,
         failed: false,

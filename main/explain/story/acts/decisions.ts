@@ -168,11 +168,11 @@ export function resumedWords(group: Group<ActOf<'resumed'>>): Words {
 }
 
 const cloudTitles: Readonly<Record<string, readonly [noun: string, done: string, does: string]>> = {
-  PutLoadBalancer: ['Load balancer', 'ensured', 'sets up'],
-  DeleteLoadBalancer: ['Load balancer', 'deleted', 'removes'],
-  PutRoute: ['Route', 'created', 'sets up'],
-  DeleteRoute: ['Route', 'deleted', 'removes'],
-  DescribeInstances: ['Instance', 'looked up', 'looks up'],
+  PutLoadBalancer: ['load balancer', 'ensured', 'sets up'],
+  DeleteLoadBalancer: ['load balancer', 'deleted', 'removes'],
+  PutRoute: ['route', 'created', 'sets up'],
+  DeleteRoute: ['route', 'deleted', 'removes'],
+  DescribeInstances: ['instance', 'looked up', 'looks up'],
 }
 
 export function cloudCallWords({ events, shown, count }: Group<ActOf<'cloud'>>): Words {
@@ -186,12 +186,11 @@ export function cloudCallWords({ events, shown, count }: Group<ActOf<'cloud'>>):
   const [, todo] = cloudWords(operation)
   const acts = `${shown.actor} ${state === 'done' ? does : `tries to ${todo}`}`
   const attempt = state === 'failed' ? state : 'called'
-  const object = noun.toLowerCase()
-  const short = `The ${acts} ${count > 1 ? `${count} ${plural(object)}` : `the ${object}`}`
+  const short = `The ${acts} ${count > 1 ? `${count} ${plural(noun)}` : `the ${noun}`}`
   const sentence =
     count > 1
       ? prose`${short}, for ${listedNames(events.map(({ subject }) => subject).sort())}.`
-      : prose`${reason}, so the ${acts} the ${object}. ${outcome}`
+      : prose`${reason}, so the ${acts} the ${noun}. ${outcome}`
   return {
     ...(state === 'done' ? { noun, title } : { title: `${operation} ${attempt}` }),
     sentence,

@@ -171,7 +171,7 @@ export function connectionWords({
   const { client, rule, dialed, destination, isFirst } = connection
   const caller = capitalized(partyName(client))
   const targets = listed(events.map(({ act }) => destinationName(act.connection)).sort())
-  const noun = 'Connection'
+  const noun = 'connection'
   const failure = prose`${caller} could not connect to ${dialedName(connection)}.`
   if (type === 'blocked')
     return {
@@ -182,7 +182,7 @@ export function connectionWords({
     }
   if (type === 'picked')
     return {
-      noun: 'Endpoint',
+      noun: 'endpoint',
       title: 'chosen',
       sentence: prose`${caller} connected to ${code(dialed)}. On ${code(machineOf(shown.record.process))}, kube-proxy’s rule for ${dialedName(connection)} picked ${pickText(rule!)}, and rewrote the destination to ${targets}.`,
       forms: [prose`kube-proxy’s rule for ${dialedName(connection)} picked ${pickText(rule!)}.`],

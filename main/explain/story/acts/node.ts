@@ -84,7 +84,7 @@ export function shutdownWords(group: Group<ActOf<'shut down'>>): Words {
   const what = isWhole ? pods : prose`container ${listedNames(shutdown.containers.map(({ name }) => name))} of ${pods}`
   const figures = group.count === 1 ? lane.termination?.figures : undefined
   const why = figures ? messageText(figures) : causeClause(shutdown, lane.termination?.reason, group.count > 1)
-  const title = { noun: isWhole ? 'Pod' : 'Container', title: 'shutdown' }
+  const title = { noun: isWhole ? 'Pod' : 'container', title: 'shutdown' }
   if (!shutdown.grace && shutdown.cleanedAt === undefined)
     return { ...title, sentence: prose`${kubelets(group)} has to stop ${what}, because ${why}.` }
   const grace = [true, false]
@@ -116,13 +116,13 @@ function stopWords(group: Group<ActOf<'called'>>, containers: Prose): Words {
   const sends = prose`The runtime sends ${stop!.signal} to ${containers}`
   if (pending)
     return {
-      noun: 'Container',
+      noun: 'container',
       title: 'signalled',
       sentence: prose`${sends}, and waits for ${oneOr(group, 'it', 'them')} to exit.`,
     }
   if (!stop!.killed || stop!.signal === 'SIGKILL')
     return {
-      noun: 'Container',
+      noun: 'container',
       title: 'stopped',
       sentence: prose`${sends}, and ${oneOr(group, `it exits with code ${stop!.exitCode}`, 'they exit')}.`,
     }
@@ -133,7 +133,7 @@ function stopWords(group: Group<ActOf<'called'>>, containers: Prose): Words {
   )
   const subject = oneOr(group, prose`Container ${code(container)} is`, `${group.count} containers are`)
   return {
-    noun: 'Container',
+    noun: 'container',
     title: 'killed',
     sentence: prose`${sends}. ${rest} sends SIGKILL.`,
     forms: [
@@ -168,12 +168,12 @@ export function callWords(group: Group<ActOf<'called'>>): Words {
       const clause = pending
         ? { does: () => prose`the runtime begins to pull ${all(({ about }) => code(about))}` }
         : undefined
-      return { noun: 'Image', title: pending ? 'requested' : 'pulled', sentence, clause }
+      return { noun: 'image', title: pending ? 'requested' : 'pulled', sentence, clause }
     }
     case 'RunPodSandbox': {
       const one = prose`Pod ${code(podName(call))}, with ${ip ? prose`the IP address ${code(ip)}` : 'the node’s own network'}`
       const sentence = prose`The runtime creates a sandbox for ${oneOr(group, one, `each of ${count} Pods. A sandbox holds its pod’s network`)}.`
-      return { noun: 'Sandbox', title: 'created', sentence }
+      return { noun: 'sandbox', title: 'created', sentence }
     }
     case 'StartContainer': {
       const pods = new Set(events.map(({ act }) => act.call.pod))
@@ -185,7 +185,7 @@ export function callWords(group: Group<ActOf<'called'>>): Words {
       const isPart = count === 1 && !isOnly
       const again = isRestart ? ' again' : ''
       return {
-        noun: 'Container',
+        noun: 'container',
         title: isRestart ? 'restarted' : 'started',
         isHeading: !isRestart,
         sentence: prose`The runtime creates and starts ${which}${again}, as the kubelet asked.`,
@@ -197,14 +197,14 @@ export function callWords(group: Group<ActOf<'called'>>): Words {
     }
     case 'Exec':
       return {
-        noun: 'Process',
+        noun: 'process',
         title: 'started',
         sentence: prose`The runtime starts one more process in ${containerOf(call)}.`,
         forms: [],
       }
     case 'UpdateContainerResources':
       return {
-        noun: 'Container',
+        noun: 'container',
         title: 'resized',
         sentence: prose`The runtime changes the limits of ${containers} in place, without a restart.`,
       }

@@ -42,7 +42,7 @@ export interface ActorDeed {
 export interface Words {
   /** Names no cause. With a `noun`, it follows that: `scheduled`. */
   readonly title: string
-  /** What the title counts: `Pod`. */
+  /** What the title counts, as it stands inside a sentence: `Pod`, `container`. */
   readonly noun?: string
   readonly sentence: Prose
   /** For the chapter, the longest first. By default the sentence. Without any, it is only a step. */
@@ -139,7 +139,8 @@ export const messageSentence = (message: string, lengthMax = Infinity): Prose =>
 export const commandName = ({ title, invocation }: CommandName): Prose =>
   invocation ? code(title) : prose`“${literal(title)}”`
 
-export const titleOf = ({ noun, title }: Words): string => (noun ? `${noun} ${title}` : title)
+export const titleOf = ({ noun, title }: Words): string =>
+  noun ? `${properName(noun) ?? capitalized(noun)} ${title}` : title
 
 export function timesText(count: number): string {
   if (count === 1) return 'once'

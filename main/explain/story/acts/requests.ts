@@ -187,7 +187,7 @@ export function rejectedWords({ shown, count }: Group<ActOf<'rejected'>>): Words
   const { code: status, rejection } = shown.act
   const rejects = `The API server rejects ${count > 1 ? `${count} requests` : 'the request'}`
   return {
-    noun: 'Request',
+    noun: 'request',
     title: `rejected (${status})`,
     isHeading: true,
     sentence: prose`${rejects}${count > 1 ? '. It rejects the first' : ''} because ${refusalText({ ...rejection, detail: '' })}`,
@@ -305,7 +305,7 @@ export function storedWords(group: Group): Words {
 
 export function committedWords({ count, shown: { write } }: Group): Words {
   return {
-    noun: 'Change',
+    noun: 'change',
     title: 'committed',
     sentence:
       count > 1
@@ -328,7 +328,7 @@ export function proposedWords({ count, shown: { act, failed } }: Group<ActOf<'pr
   const applied = changedKeys > 0 ? `It becomes revision ${revision}.` : 'It changes no key.'
   const result = failed ? prose`etcd then refuses to apply it. ${messageSentence(outcome)}` : applied
   return {
-    noun: 'Change',
+    noun: 'change',
     title: failed ? 'refused' : 'committed',
     sentence:
       count > 1

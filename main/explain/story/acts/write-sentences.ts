@@ -56,6 +56,15 @@ function podCount(
   return deletionOrder ? prose`${sentence} ${deletionOrders[deletionOrder]}` : sentence
 }
 
+/** Gives the reason for pods that several reconciles created, if all wanted the same number for the same owner. */
+export function sharedShortage({ events, shown: { act, write } }: Group): Prose | undefined {
+  const values = write?.reasonValues
+  if (act.type !== 'created' || values?.type !== 'pod-count') return undefined
+  const wants = (own?: WriteValues): boolean => own?.type === 'pod-count' && own.desired === values.desired
+  const isShared = events.every((event) => event.write?.owner === write!.owner && wants(event.write?.reasonValues))
+  return isShared ? prose`${nameOf(values.owner)} wants ${counted(values.desired, 'pod')} but has fewer` : undefined
+}
+
 function jobPodCount(values: ValuesOf<'job-pod-count'>, { act, actor, objects }: Writes): Prose | undefined {
   if (act.type !== 'created') return undefined
   const { job, desired, actual, succeeded, failed, parallelism, completions } = values

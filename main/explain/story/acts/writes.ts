@@ -16,7 +16,7 @@ import {
   type Words,
 } from './phrases.ts'
 import { paragraph } from '../../../text/sentences.ts'
-import { writeSentence } from './write-sentences.ts'
+import { sharedShortage, writeSentence } from './write-sentences.ts'
 
 /** Says which of a step's writes a reason belongs to, where each had its own. */
 function whichWrite({ events, shown, count }: Group): string {
@@ -40,9 +40,16 @@ export function writeWords(group: Group, title: string, does: (objects: Prose) =
     const sentence = writeSentence(group) ?? deedSentence(actor, deed)
     return { noun, title, sentence, deed, forms: [sentence, plain] }
   }
-  const sentence = prose`${plain} ${whichWrite(group)} because ${saw}.`
+  const cause = sharedShortage(group)
+  const sentence = cause ? deedSentence(actor, { action, cause }) : prose`${plain} ${whichWrite(group)} because ${saw}.`
   const explainedMax = shown.act.type === 'scaled' ? 2 : 1
-  return { noun, title, sentence, deed: { action }, forms: count > explainedMax ? [plain] : [sentence, plain] }
+  return {
+    noun,
+    title,
+    sentence,
+    deed: { action },
+    forms: !cause && count > explainedMax ? [plain] : [sentence, plain],
+  }
 }
 
 export const createdWords = (group: Group): Words => ({

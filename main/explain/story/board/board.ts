@@ -64,12 +64,13 @@ interface Extent {
   readonly later: readonly LaterChange[]
 }
 
-function pathOf({ folded, outcome }: BoardInput): Path {
+function pathOf({ chapters, folded, outcome }: BoardInput): Path {
   const sectionOf = new Map<StoryEvent, Section>()
   const heads = new Map<Section, StoryEvent>()
-  for (const { section, told } of folded.values()) {
+  for (const [key, { section, told }] of folded) {
+    const isFailed = chapters.some((chapter) => chapter.key === key && chapter.failed)
     for (const part of section.parts) for (const event of part.events) sectionOf.set(event, section)
-    if (!section.isRepetition) heads.set(section, headOf(section, told))
+    if (!section.isRepetition) heads.set(section, headOf(section, told, isFailed))
   }
   const isHead = (event: StoryEvent): boolean => heads.get(sectionOf.get(event)!) === event
   const all = outcome.events.filter((event) => sectionOf.has(event))

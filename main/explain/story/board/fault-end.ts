@@ -1,5 +1,4 @@
 /** Ends a fault's state in the picture once the fault no longer holds. */
-import { lowerFirst } from '../../../../preload/contract/letter-case.ts'
 import { machineOf } from '../../../../preload/contract/process-id.ts'
 import type { BoardRow } from '../../../../preload/contract/storyboard.ts'
 import { factsOf, type RecordStore, type StoredRecord } from '../../observer/history/record-store.ts'
@@ -27,7 +26,7 @@ function laterFaultOf(fault: StoryEvent, { later }: StoryOutcome, store: RecordS
   const record = later && [...store.ofCommand(later)].find(isOfMachine)
   if (!record) return undefined
   const { state, step, failed } = factsOf(record).attributes
-  return { time: record.time, text: lowerFirst(String(state ?? step)), isFailed: failed === true }
+  return { time: record.time, text: String(state ?? step), isFailed: failed === true }
 }
 
 /** Adds the state that followed a fault, if it began before `until`. */

@@ -26,10 +26,11 @@ export interface Placing {
   pointOf(event: StoryEvent): BoardPoint | undefined
 }
 
-/** Finds the event that carries a chapter's number: the first on the object with which the chapter's text begins. */
-export function headOf({ parts }: Section, told: readonly StoryEvent[]): StoryEvent {
+/** Finds the event that carries a chapter's number: the first on the object that its text names first, or that failed. */
+export function headOf({ parts }: Section, told: readonly StoryEvent[], isFailed: boolean): StoryEvent {
   const all = parts.flatMap(mainEvents)
-  const named = [...told, ...all].find((event) => !isHelmRecord(event)) ?? all[0] ?? parts[0]!.events[0]!
+  const failures = isFailed ? told.filter(({ failed }) => failed) : []
+  const named = [...failures, ...told, ...all].find((event) => !isHelmRecord(event)) ?? all[0] ?? parts[0]!.events[0]!
   return all.find((event) => keyOfPlace(placeOf(event)) === keyOfPlace(placeOf(named))) ?? named
 }
 

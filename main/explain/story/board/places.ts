@@ -1,7 +1,7 @@
 /** Which row of a storyboard an event stands on. */
 import type { BoardRow, BoardState, Texts, Tone } from '../../../../preload/contract/storyboard.ts'
 import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
-import { capitalized, lowerFirst } from '../../../../preload/contract/letter-case.ts'
+import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import { processOf } from '../../../../preload/contract/process-id.ts'
 import { brief } from '../../../api/kinds/kind.ts'
 import { kindOfKey, nameOfKey } from '../../../api/machinery/component-record.ts'
@@ -11,7 +11,7 @@ import { statesOf, type Change } from '../storyboard/states.ts'
 import { objectText } from '../../observer/history/causes.ts'
 import { isMachineRecord } from '../../observer/recording/machine-records.ts'
 import { isEviction, isHelmRecord, objectOf, type StoryEvent } from '../acts/event.ts'
-import { timesText, titleOf } from '../acts/phrases.ts'
+import { timesText, titleOf, whom } from '../acts/phrases.ts'
 import { isDiagnosis, wordsOfOne } from '../acts/table.ts'
 import { unmarked, type Prose } from '../../../text/marked-text.ts'
 
@@ -20,6 +20,7 @@ export type Place = { readonly object: ObjectKey } | { readonly row: string; rea
 
 /** A state that ends sooner after a decision or a warning gets no note of it. */
 const noteMs = 1_000
+const warningNotes = new Map(Object.entries({ Unhealthy: 'a probe fails', FailedCreate: 'new pods are refused' }))
 const callTypes = new Set(['resolved', 'picked', 'arrived', 'connected', 'blocked', 'allowed', 'loaded'])
 
 function callers(object: ObjectKey | undefined): Place {
@@ -55,7 +56,8 @@ export const keyOfPlace = (place: Place): string => ('row' in place ? place.row 
 
 /** Words a decision by what its actor does. The title stands in where there is no room, or where causes are hidden. */
 function decisionTexts(event: StoryEvent, action: Prose, withCauses: boolean): Texts {
-  const title = lowerFirst(wordsOfOne(event).title)
+  const words = wordsOfOne(event)
+  const title = words.noun ? words.title : `decision of ${whom(event.actor)}`
   return withCauses || !isDiagnosis(event) ? [`${event.actor} ${unmarked(action)}`, title] : [title]
 }
 
@@ -72,7 +74,7 @@ function statusOf(event: StoryEvent, withCauses: boolean): Change['status'] {
     case 'rejected':
       return { tone, texts: [`refused (${act.code})`, 'refused'] }
     case 'noted':
-      return { tone, texts: [isMachineRecord(event.record) ? lowerFirst(act.state) : act.state] }
+      return { tone, texts: [act.state] }
     case 'decided':
       if (act.decision.type === 'elected') return { tone, texts: ['has a new leader', 'new leader'] }
       return { tone, texts: noteOf(event, withCauses) ?? decisionTexts(event, act.decision.action, withCauses) }
@@ -134,7 +136,7 @@ export function statesOfEvents(
 /** What an event says of an object whose status shows nothing of it. */
 function noteOf(event: StoryEvent, withCauses: boolean): Texts | undefined {
   const { act } = event
-  if (act.type === 'warning') return [act.reason === 'Unhealthy' ? 'a probe fails' : act.reason]
+  if (act.type === 'warning') return [warningNotes.get(act.reason) ?? act.reason]
   if (act.type === 'adopted' || act.type === 'released') return [`${act.type} by ${objectText(act.owner)}`, act.type]
   if (act.type === 'endpoints')
     return act.side === 'added' ? ['gets the Service’s traffic', 'gets traffic'] : ['gets no traffic']

@@ -1,5 +1,4 @@
 /** The words for what a server did with a connection that it accepted. */
-import { capitalized } from '../../../../preload/contract/letter-case.ts'
 import { proseList } from '../../../api/machinery/prose-list.ts'
 import { statusLine } from '../../../kernel/http1.ts'
 import type { CallTrace } from '../../../kernel/network/call-trace.ts'
@@ -141,17 +140,14 @@ export function proxyPassWords(call: CallTrace, atCall: SnapshotAtCall): HopWord
   }
 }
 
-const logins: Readonly<Record<LoginOutcome, (name: string) => Prose>> = {
-  accepted: (name) => prose`accepted the login${name && prose` of ${code(name)}`}`,
-  'no-password': () => 'requires a password, but the client sent none',
-  'wrong-password': (name) => prose`rejected the password${name && prose` of ${code(name)}`}`,
-  'unknown-user': (name) => prose`has no user ${code(name)}`,
-  'unknown-database': (name) => prose`has no database ${code(name)}`,
-  'not-http': () => 'is a web server, so it could not understand what the client sent',
+const logins: Readonly<Record<LoginOutcome, readonly [title: string, does: (name: string) => Prose]>> = {
+  accepted: ['Login accepted', (name) => prose`accepted the login${name && prose` of ${code(name)}`}`],
+  'no-password': ['No password', () => 'requires a password, but the client sent none'],
+  'wrong-password': ['Wrong password', (name) => prose`rejected the password${name && prose` of ${code(name)}`}`],
+  'unknown-user': ['Unknown user', (name) => prose`has no user ${code(name)}`],
+  'unknown-database': ['Unknown database', (name) => prose`has no database ${code(name)}`],
+  'not-http': ['Not HTTP', () => 'is a web server, so it could not understand what the client sent'],
 }
-
-const loginTitle = (outcome: LoginOutcome): string =>
-  outcome === 'accepted' ? 'Login accepted' : capitalized(outcome.replace('-', ' ').replace('http', 'HTTP'))
 
 /** Describes what the application itself did with the call. */
 export function answerWords(call: CallTrace): HopWords {
@@ -169,17 +165,18 @@ export function answerWords(call: CallTrace): HopWords {
     sentence: prose`${markedParty(call.server!)} ${does}.`,
   })
   const [status, login] = [statusOf(call), call.decision('login')]
+  const [loginTitle, loginText] = logins[login?.outcome ?? 'accepted']
   const listens = `Listens on ${destination.port}`
   if (status === undefined) {
     if (call.writes && !call.hasFailed) {
-      const accepted = login ? logins.accepted(login.name ?? '') : 'accepted the connection'
+      const accepted = login ? loginText(login.name ?? '') : 'accepted the connection'
       const words = wordsFor(
         'Writes data',
         prose`${accepted}, and changed its data with ${proseList(call.writes.map(code))}`,
       )
-      return { ...words, detail: call.writes.join(', '), comparisonKey: login ? loginTitle(login.outcome) : listens }
+      return { ...words, detail: call.writes.join(', '), comparisonKey: login ? loginTitle : listens }
     }
-    if (login) return wordsFor(loginTitle(login.outcome), logins[login.outcome](login.name ?? ''))
+    if (login) return wordsFor(loginTitle, loginText(login.name ?? ''))
     if (end?.type === 'cut')
       return wordsFor('Incomplete response', `answered with ${end.status}, but the client did not get the whole body`)
     if (end?.type === 'lost')

@@ -60,9 +60,19 @@ export function partsOf(
     const part = host ?? place(parts, event, { stage: stageOf(event), episode: episodeOf(event) }, causes, partOf)
     part.events.push(event)
     partOf.set(event, part)
+    if (event.act.type === 'called' && event.act.isRestart) takePull(part, event, partOf)
     for (const cause of causes) if (cause.index < part.index) part.causes.add(cause)
   }
   return parts
+}
+
+/** Moves the pull that a restart waited for into the restart's part, away from whatever else happened meanwhile. */
+function takePull(part: Part, { causes }: StoryEvent, partOf: Map<StoryEvent, Part>): void {
+  const pull = causes.find(({ act }) => act.type === 'called' && act.call.method === 'PullImage')
+  const host = pull && partOf.get(pull)
+  if (!host || host.index >= part.index || pull.weight === 'main' || host.events[0] === pull) return
+  part.events.push(...host.events.splice(host.events.indexOf(pull), 1))
+  partOf.set(pull, part)
 }
 
 const isLate = ({ stage, time, predecessors }: StoryEvent): boolean =>

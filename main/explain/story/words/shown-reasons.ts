@@ -1,7 +1,7 @@
 /** Chooses the reasons that stand under a story's heading, and makes them readable in that place. */
 import type { Outcome } from '../../../../preload/contract/story.ts'
 import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
-import { nameOfKey } from '../../../api/machinery/component-record.ts'
+import { kindOfKey, nameOfKey } from '../../../api/machinery/component-record.ts'
 import { joined, namesIn, prose, type Prose } from '../../../text/marked-text.ts'
 import { paragraph, wordCount } from '../../../text/sentences.ts'
 import { objectsText } from '../acts/phrases.ts'
@@ -35,7 +35,10 @@ function unnamedSubject(
   names: readonly string[],
   { familyOf }: StoryOutcome,
 ): ObjectKey | undefined {
-  return subject && ![subject, familyOf(subject)].some((each) => names.includes(nameOfKey(each))) ? subject : undefined
+  // A component's finding names its program, which says more than its Lease or its static pod `program-node`.
+  if (!subject || kindOfKey(subject) === 'Lease') return undefined
+  const known = [...names, ...names.flatMap((program) => names.map((node) => `${program}-${node}`))]
+  return [subject, familyOf(subject)].some((each) => known.includes(nameOfKey(each))) ? undefined : subject
 }
 
 /** Writes the reasons that hold, and under their label those that have ended. */

@@ -91,7 +91,9 @@ export async function serveConnection(stream: ByteStream, server: Server, id: nu
   const run: typeof session.run = async (statement, ...values) => {
     const outcome = await session.run(statement, ...values)
     const verb = /^\s*(INSERT|UPDATE|DELETE|REPLACE)\b/i.exec(statement)?.[1]
-    if (verb && outcome.affected > 0) stream.reportWrite(verb.toUpperCase())
+    if (verb && outcome.affected > 0) session.writes.add(verb.toUpperCase())
+    if (!session.isInTransaction) session.writes.commit()
+    for (const command of session.writes.takeCommitted()) stream.reportWrite(command)
     return outcome
   }
   try {

@@ -1,3 +1,4 @@
+import { TransactionWrites } from '../transaction-writes.ts'
 import type { Account } from './accounts.ts'
 import { deletion, insertion, update, type Change } from './changes.ts'
 import type { Data } from './data.ts'
@@ -36,6 +37,7 @@ export class Session implements Scope {
   /** The notes of the last statement, which SHOW WARNINGS lists. */
   readonly #warnings = new Set<string>()
   readonly #limits: StatementLimits
+  readonly writes = new TransactionWrites()
   /** Whether a transaction is open, after START TRANSACTION or a write with autocommit off. */
   #isOpen = false
   /** Whether the underlying SQLite transaction has begun. */
@@ -245,12 +247,17 @@ export class Session implements Scope {
       case 'ROLLBACK': {
         const to = reader.tokens.findIndex(({ upper }) => upper === 'TO')
         if (to < 0) this.rollback()
-        else this.#savepoint(`ROLLBACK TO ${quoted(reader.tokens.at(-1)!.text)}`, reader.tokens.at(-1)!.text)
+        else {
+          const { text } = reader.tokens.at(-1)!
+          this.#savepoint(`ROLLBACK TO ${quoted(text)}`, text)
+          this.writes.rollBackTo(text.toUpperCase())
+        }
         return done()
       }
       case 'SAVEPOINT':
         if (this.#isOpen) await this.#begin()
         if (this.#hasBegun) this.#data.main.run(`SAVEPOINT ${quoted(reader.tokens.at(-1)!.text)}`)
+        this.writes.save(reader.tokens.at(-1)!.text.toUpperCase())
         return done()
       case 'RELEASE':
         this.#savepoint(`RELEASE ${quoted(reader.tokens.at(-1)!.text)}`, reader.tokens.at(-1)!.text)
@@ -480,12 +487,14 @@ export class Session implements Scope {
 
   #commit(): void {
     if (this.#hasBegun) this.#data.main.run('COMMIT')
+    this.writes.commit()
     this.#hasBegun = this.#isOpen = false
     this.#settle()
   }
 
   rollback(): void {
     if (this.#hasBegun) this.#data.main.run('ROLLBACK')
+    this.writes.rollBack()
     this.#hasBegun = this.#isOpen = false
     this.#changed.clear()
     this.#data.release(this)

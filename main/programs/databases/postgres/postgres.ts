@@ -3,6 +3,7 @@ import { listenBytes, type ByteStream } from '../../network/byte-stream.ts'
 import { ExecError, type ProcessContext, type Program } from '../../../node/runtime/processes/program.ts'
 import { isLenient } from '../../lib/lenient-flags.ts'
 import { secretOf } from '../secret-variable.ts'
+import { TransactionWrites } from '../transaction-writes.ts'
 import { Engine, InvalidParameter } from './engine.ts'
 import { Accounts, logIn, type LoginContext } from './login.ts'
 import {
@@ -332,6 +333,7 @@ class PostgresServer {
   ): Promise<void> {
     let batch: Uint8Array[] = []
     let state = 'I'
+    const writes = new TransactionWrites()
     for (let next = await reader.next(); next && next.type !== 'X'; next = await reader.next()) {
       const { type, body } = next
       if (!'QPBDECSHFdcf'.includes(type)) throw new ProtocolError(`invalid frontend message type ${type.charCodeAt(0)}`)
@@ -352,7 +354,7 @@ class PostgresServer {
       try {
         const answer = await session.run(batch, type !== 'H')
         if (answer.state !== '') state = answer.state
-        for (const command of writesIn(answer.bytes)) stream.reportWrite(command)
+        for (const command of committedWrites(answer.bytes, writes)) stream.reportWrite(command)
         stream.write(answer.bytes)
       } catch (error) {
         if (!(error instanceof Cancelled)) throw error
@@ -365,11 +367,25 @@ class PostgresServer {
   }
 }
 
-/** Finds the commands that changed rows, from their CommandComplete tags, such as `INSERT 0 1`. */
-const writesIn = (answer: Uint8Array): string[] =>
-  [...messagesIn(answer)].flatMap(({ type, body }) =>
-    type === 'C' ? (/^(?:INSERT|UPDATE|DELETE|MERGE)(?=.* [1-9]\d*$)/.exec(textsOf(body)[0]!) ?? []) : [],
-  )
+/**
+ * Follows an answer's CommandComplete tags, such as `INSERT 0 1`, and returns the commands whose changes it commits. A tag
+ * does not name a savepoint, so the newest is assumed.
+ */
+function committedWrites(answer: Uint8Array, writes: TransactionWrites): string[] {
+  for (const { type, body } of messagesIn(answer)) {
+    const tag = type === 'C' ? textsOf(body)[0]! : ''
+    const command = /^(?:INSERT|UPDATE|DELETE|MERGE)(?=.* [1-9]\d*$)/.exec(tag)?.[0]
+    const isIdle = type === 'Z' && String.fromCharCode(body[0]!) === 'I'
+    if (command) writes.add(command)
+    else if (tag === 'SAVEPOINT') writes.save()
+    else if (tag === 'RELEASE') writes.release()
+    else if (tag === 'ROLLBACK' || type === 'E') writes.rollBackTo()
+    // Savepoints outlast only a transaction that ended without COMMIT.
+    else if (isIdle && writes.hasSavepoints) writes.rollBack()
+    else if (isIdle || tag === 'COMMIT') writes.commit()
+  }
+  return writes.takeCommitted()
+}
 
 const notice = (words: string): Uint8Array =>
   message('N', ...['SNOTICE', 'VNOTICE', 'C00000', `M${words}`, ''].map((field) => text(field)))

@@ -1,4 +1,5 @@
 /** Explains one simple command: its alias, programs such as `sudo` in front of it, and its own words. */
+import { capitalized } from '../../../../../preload/contract/letter-case.ts'
 import type { CommandPart, LineEffect, ExplainedPart } from '../../../../../preload/contract/anatomy.ts'
 import { maskedArguments } from '../../../../../preload/contract/secret-values.ts'
 import { read, useOf, type CommandNode } from '../../../../api/machinery/flags/reading.ts'
@@ -43,8 +44,6 @@ const wrappers = new Map<string, readonly string[]>([
   ['timeout', ['The time limit']],
   ['ssh', ['The node to log in to']],
 ])
-
-const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
 /** `input` names the objects of the here-document that the command reads. */
 export function explainCommand(line: LineScope, typed: readonly LineWord[], input: readonly Prose[]): Explained {
@@ -100,7 +99,7 @@ function explainProgram(line: LineScope, words: readonly LineWord[], input: read
   const tree = treeOf(program)
   if (tree) return explainTool(line, tree, words, input)
   const summary = (builtin ?? manualIndex.get(name))?.summary ?? 'a program on this node'
-  const parts = [programPart(first, capitalised(summary))]
+  const parts = [programPart(first, capitalized(summary))]
   const operands: string[] = []
   const ownOperands = wrappers.get(name)
   const values = words.map(({ value }) => value)

@@ -1,5 +1,4 @@
 /** Groups a chapter's events into steps, and puts each step into words. */
-import { lowerFirst } from '../../../../../preload/contract/letter-case.ts'
 import type { ObjectDelta } from '../../../../../preload/contract/object-delta.ts'
 import { machineOf } from '../../../../../preload/contract/process-id.ts'
 import type { Hop, StoryStep, StoryWrite } from '../../../../../preload/contract/story.ts'
@@ -77,27 +76,11 @@ function shownOf(ordered: readonly StoryEvent[], lead: ObjectKey | undefined): S
   return named.find(isHome) ?? named[0]
 }
 
-/** These are no API kinds, so they lose their capital inside a title. */
-const commonNouns = new Set([
-  'Change',
-  'Connection',
-  'Container',
-  'Endpoint',
-  'Image',
-  'Instance',
-  'Load balancer',
-  'Process',
-  'Request',
-  'Route',
-  'Sandbox',
-])
-
 /** Writes "3 Pods scheduled". A title without a noun gets its count in brackets. */
 function countedTitle(words: Words, count: number): string {
   if (count <= 1) return titleOf(words)
   if (!words.noun) return `${words.title} (${count})`
-  const noun = commonNouns.has(words.noun) ? lowerFirst(words.noun) : words.noun
-  return `${count} ${plural(noun)} ${words.title}`
+  return `${count} ${plural(words.noun)} ${words.title}`
 }
 
 function stepOf(

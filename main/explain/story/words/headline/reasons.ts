@@ -5,10 +5,9 @@ import { objectKeyOf } from '../../../../api/machinery/component-record.ts'
 import { code, namesIn, prose, withFullStop, type Prose } from '../../../../text/marked-text.ts'
 import { sentencesOf } from '../../../../text/sentences.ts'
 import { isOf, objectOf, type ActOf, type StoryEvent } from '../../acts/event.ts'
-import { messageText } from '../../acts/phrases.ts'
+import { messageText, who } from '../../acts/phrases.ts'
 import { refusalText } from '../../acts/requests.ts'
 import { isDiagnosis, wordsOf, wordsOfOne } from '../../acts/table.ts'
-import { placementText } from '../../acts/writes.ts'
 import type { Entry } from '../../outcome/entries.ts'
 import { isPodDeletion, isReplacement } from '../../outcome/explanation.ts'
 import type { StoryOutcome } from '../../outcome/story-outcome.ts'
@@ -68,41 +67,29 @@ function refusalSentences({ act: { rejection } }: StoryEvent<ActOf<'rejected'>>)
   return rejection.standsAlone ? capitalized(text) : prose`The API server refused the request, because ${text}`
 }
 
-/** The events that one reason describes. */
-interface EventGroup {
-  readonly events: StoryEvent[]
-  /** They saw different numbers of pods, so no single observation is true of all of them. */
-  readonly hasDifferentCounts: boolean
-}
-
 /** Groups the events in `among` that took the same step as `event`, for the same reason. */
-function groupOf(event: StoryEvent, among: readonly StoryEvent[]): EventGroup {
+function groupOf(event: StoryEvent, among: readonly StoryEvent[]): StoryEvent[] {
   const sameStep = among.filter(({ stepKey, saw }) => saw && stepKey === event.stepKey)
   // Pods are deleted one by one, so each reconcile that replaces some of them sees different counts.
-  if (isReplacement(event) && among.some(isPodDeletion))
-    return { events: sameStep, hasDifferentCounts: sameStep.length > 1 }
-  return { events: sameStep.filter(({ saw }) => saw === event.saw), hasDifferentCounts: false }
+  return isReplacement(event) && among.some(isPodDeletion) ? sameStep : sameStep.filter(({ saw }) => saw === event.saw)
 }
 
 /** Words a group, at length and as briefly as possible. */
-function groupWords(
-  shown: StoryEvent,
-  { events, hasDifferentCounts }: EventGroup,
-): { full: Prose; shortest: Prose | undefined } {
+function groupWords(shown: StoryEvent, events: readonly StoryEvent[]): { full: Prose; shortest: Prose | undefined } {
   const count = new Set(events.map(objectOf)).size
   const { forms = [], sentence } = count > 1 ? wordsOf({ events, shown, count }) : wordsOfOne(shown)
-  // Forms are ordered from the longest to the shortest.
+  // Forms are ordered from the longest to the shortest. Those of several replacements may all lack the reason.
   const [longest = sentence] = forms
-  return { full: hasDifferentCounts ? sentence : longest, shortest: forms.at(-1) }
+  return { full: isReplacement(shown) ? sentence : longest, shortest: forms.at(-1) }
 }
 
 /** Describes an event with its reason. It also counts the events in `among` that have the same reason. */
 export function eventReasons(event: StoryEvent | undefined, among: readonly StoryEvent[] = []): Reason[] {
   if (!event) return []
   if (event.act.type === 'bound') {
-    // A workload's heading does not say that this pod has a node, so the nodes that were ruled out would read as a fault.
-    const placed = prose`Pod ${code(event.subject)} was placed on ${code(event.act.node)}. It ${event.rules}.`
-    return [{ text: event.rules && event.write?.owner ? placed : placementText({ events: [event] }), event }]
+    // Without the chosen node, the nodes that were ruled out would read as a fault.
+    const chose = prose`${who(event.actor)} chose ${code(event.act.node)} for Pod ${code(event.subject)}.`
+    return [{ text: event.rules ? prose`${chose} The pod ${event.rules}.` : chose, event }]
   }
   const source = { event, isDiagnosis: isDiagnosis(event) }
   if (isOf('rejected')(event)) return [{ ...source, text: refusalSentences(event) }]
