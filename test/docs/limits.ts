@@ -5,6 +5,7 @@ import * as kustomize from '../../main/cli/kubectl/kustomize/build.ts'
 import * as kubectl from '../../main/cli/kubectl/resources/files.ts'
 import * as manifestFiles from '../../main/cli/manifests/files.node.ts'
 import * as manifestPaths from '../../main/cli/manifests/read-paths.node.ts'
+import * as sentLog from '../../main/cluster/live-traffic/sent-log.ts'
 import * as workspace from '../../main/cluster/console/workspace-folder.node.ts'
 import * as audit from '../../main/control-plane/apiserver/audit/audit-flags.ts'
 import * as objects from '../../main/control-plane/apiserver/storage/object-limit.ts'
@@ -293,7 +294,8 @@ when another cluster needs the memory. There is at most one, beside an experimen
 ## Live traffic
 
 One run sends up to ${count(traffic.trafficLimits.rateMax)} requests a second, and all runs together ${count(traffic.trafficLimits.totalRateMax)}. A lab keeps ${count(traffic.trafficLimits.runsMax)} runs, each with ${time(traffic.trafficLimits.secondsKept * 1_000)} of
-results. The [load generators](servers.md#load-generators) that run in pods have their own limits.
+results. For stories, a run keeps ${count(sentLog.stretchesMax)} stretches of consecutive requests with the same result.
+[Load generators](servers.md#load-generators) in pods have their own limits.
 
 ## Terminals and the workspace
 

@@ -1,6 +1,6 @@
 import type { SentStretch } from '../../../preload/contract/traffic.ts'
 
-const stretchesMax = 20_000
+export const stretchesMax = 20_000
 /** Adding up steps gives a slightly different time than multiplying them. */
 const roundingMs = 0.005
 

@@ -2,27 +2,29 @@
 import type { Cluster } from '../../../main/cluster/cluster.ts'
 
 interface SentRequest {
-  readonly run: number
-  readonly sentAt: number
   readonly failed: boolean
 }
 
-/** A time of sending is worked out from a latency, and so is not exact to the last digit. */
+/** A time of sending is worked out from a rate, and so is not exact to the last digit. */
 const roundingMs = 0.01
 
-/** Every request of live traffic that has ended. What the runs keep for stories is not involved. */
+/** The requests of live traffic that have ended, one by one. */
 export class RequestHistory {
-  readonly #requests: SentRequest[] = []
+  readonly #load: Cluster['load']
 
   constructor({ load }: Cluster) {
-    load.outcomeListeners.add((run, { failure }, sentAt) => this.#requests.push({ run, sentAt, failed: !!failure }))
+    this.#load = load
   }
 
   /** Lists the requests that a run sent in [from, until), oldest first. */
   sentIn(id: number, from: number, until: number): SentRequest[] {
-    return this.#requests
-      .filter(({ run, sentAt }) => run === id && sentAt >= from - roundingMs && sentAt < until - roundingMs)
-      .sort((a, b) => a.sentAt - b.sentAt)
+    const traffic = this.#load.sentDuring(from, until).find(({ run }) => run.id === id)
+    if (!traffic) throw new Error(`There is no traffic run ${id}.`)
+    return traffic
+      .sentIn(from - roundingMs, until - roundingMs)
+      .flatMap(({ count, result }) =>
+        result === 'open' ? [] : Array.from({ length: count }, () => ({ failed: result === 'failed' })),
+      )
   }
 }
 
