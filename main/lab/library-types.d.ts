@@ -352,6 +352,8 @@ export interface RehearseFinding extends RunFigures {
   readonly scenario: Scenario
   readonly title: string
   readonly cause: string
+  /** For lost requests: what `cause` says beside the first of `causes`. It may be empty. */
+  readonly circumstances?: string
   /** An assumption that may be the only reason for the finding. */
   readonly caveat?: string
   /** Of lost requests, most frequent first. */

@@ -5,11 +5,39 @@ import type { JournalLine } from './journal-line.ts'
 
 export type { InstanceKey }
 
+/** The summaries that have a verb of their own, each with its past form. */
+export const pastInabilities = {
+  'cannot reach the API server': 'could not reach the API server',
+  'cannot write to the API': 'could not write to the API',
+  'cannot reach etcd': 'could not reach etcd',
+  'cannot write to etcd': 'could not write to etcd',
+  'cannot reach the cloud': 'could not reach the cloud',
+  'cannot reach the runtime': 'could not reach the runtime',
+  'cannot use the API server': 'could not use the API server',
+  'cannot start pods': 'could not start pods',
+  'has no working pod network': 'had no working pod network',
+} as const
+
+/** The others follow "is" or "was". */
+export type InstanceSummary =
+  | keyof typeof pastInabilities
+  | 'starting'
+  | 'running'
+  | 'running without the edit'
+  | 'partly working'
+  | 'read-only'
+  | 'not working'
+  | 'not ready'
+  | 'not running'
+  | 'without a leader'
+  | 'crash-looping'
+  | 'frozen'
+
 export interface InstanceState {
   /** `degraded`: it runs, but cannot do all of its work. An instance that is starting normally counts as running. */
   readonly state: 'running' | 'degraded' | 'down'
   /** The state in a few words, without its cause. */
-  readonly summary: string
+  readonly summary: InstanceSummary
   /** Set if less stops than when the component is down. `stale`: it works with the last state that it read. */
   readonly extent?: 'stale' | 'read-only' | 'partial' | 'probe'
 }

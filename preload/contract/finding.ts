@@ -94,6 +94,8 @@ export interface Evidence {
   /** The field, condition or event that the text comes from. */
   readonly source: string
   readonly text: string
+  /** Set if the text quotes a message about the failure. Other evidence quotes the spec, which any edit would match. */
+  readonly isReport?: true
 }
 
 export interface NextStep {

@@ -273,6 +273,8 @@ export interface Finding extends RunFigures {
   readonly title: string
   /** The main cause, in a sentence. */
   readonly cause: string
+  /** For lost requests: what `cause` says beside the first of `causes`. It may be empty. */
+  readonly circumstances?: string
   /** For lost requests, most frequent first. */
   readonly causes: readonly FindingCause[]
   /** An assumption that may be the only reason for the finding. */

@@ -13,6 +13,13 @@ export interface Assumption {
   readonly detail: string
   /** What happens in place of a feature that is not simulated. */
   readonly instead?: string | undefined
+  readonly lacks?: Lack | undefined
+}
+
+/** The part of a real program that its imitation lacks. An option has its dashes, and a route only its fixed start. */
+export interface Lack {
+  readonly type: 'option' | 'variable' | 'route'
+  readonly name: string
 }
 
 /** One that a node's runtime made. */

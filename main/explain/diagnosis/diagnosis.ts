@@ -54,8 +54,12 @@ export function evidence(source: string, value: string | number | undefined): Ev
   return text ? [{ source, text: text.length > evidenceLengthMax ? `${text.slice(0, evidenceLengthMax)}…` : text }] : []
 }
 
+/** Quotes a message about a failure. */
+export const reportEvidence: typeof evidence = (source, value) =>
+  evidence(source, value).map((each) => ({ ...each, isReport: true }))
+
 export function eventEvidence(event: Stored<'Event'> | undefined): Evidence[] {
-  return evidence(`Event ${event?.reason}`, event?.message)
+  return reportEvidence(`Event ${event?.reason}`, event?.message)
 }
 
 type Condition = ReturnType<typeof conditionsOf>[number]
@@ -65,7 +69,7 @@ export function condition(object: ApiObject, type: string, status: string): Cond
 }
 
 export function conditionEvidence(found: Condition | undefined): Evidence[] {
-  return evidence(`Condition ${found?.type}=${found?.status}`, found?.message || found?.reason)
+  return reportEvidence(`Condition ${found?.type}=${found?.status}`, found?.message || found?.reason)
 }
 
 /** Kubernetes' reasons that say that a reference is broken, without saying which. */

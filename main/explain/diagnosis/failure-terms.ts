@@ -5,9 +5,6 @@ import { present } from './present.ts'
 import { errorsOf } from './rules/last-error.ts'
 import type { Snapshot } from './snapshot.ts'
 
-/** The sources of evidence that quote a message. The others quote the spec, which any edit would match. */
-const reporters = /^(Event|Condition|Container state|Termination message|Status|Symptom|Rule|Error$)/
-
 function calledIn(failure: CallFailure): (string | undefined)[] {
   const route =
     'dialed' in failure ? [failure.dialed.address, failure.dialed.port, failure.destination.port].map(String) : []
@@ -28,6 +25,6 @@ export function valuesOf({ values = [], suspects = [], wanted, call, refusal, mi
 
 /** Lists what Kubernetes and the program reported about a failure. */
 export function reportsOf(finding: Finding, snapshot: Snapshot): string[] {
-  const reported = finding.evidence.filter(({ source }) => reporters.test(source))
+  const reported = finding.evidence.filter(({ isReport }) => isReport)
   return [...reported.map(({ text }) => text), ...errorsOf(finding, snapshot)]
 }

@@ -1,5 +1,5 @@
 /** Keeps the blame off a manifest when a failure may come from what a simulated program lacks. */
-import type { PodAssumption } from '../../api/machinery/assumption.ts'
+import type { Lack, PodAssumption } from '../../api/machinery/assumption.ts'
 import { literal, prose } from '../../text/marked-text.ts'
 import { kubectl, type Diagnosis } from './diagnosis.ts'
 import { recordsOf } from './placeholders.ts'
@@ -26,11 +26,11 @@ function serverOf({ origin, call }: Diagnosis, snapshot: Snapshot): Stored<'Pod'
 }
 
 /** Reads the value of an option or a variable from the spec, since a record has only its name. */
-function valueOf(name: string, { container }: PodAssumption, pod: Stored<'Pod'>, snapshot: Snapshot): string {
+function valueOf({ type, name }: Lack, { container }: PodAssumption, pod: Stored<'Pod'>, snapshot: Snapshot): string {
   const placed = containersOf(pod).find((each) => each.container.name === container)
   if (!placed) return ''
   const { container: spec, path } = placed
-  if (!name.startsWith('-'))
+  if (type === 'variable')
     return variablesOf({ object: pod, snapshot, spec, path }).find((each) => each.name === name)?.value?.text ?? ''
   const words = [...(spec.command ?? []), ...(spec.args ?? [])].join(' ').split(/[\s=]+/)
   return words.includes(name) ? (words[words.indexOf(name) + 1] ?? '') : ''
@@ -41,11 +41,7 @@ function missingFeature({ call }: Diagnosis, records: readonly PodAssumption[]):
   if (call?.failure.type !== 'http' || Number(call.failure.outcome) !== 501) return undefined
   const { path } = call.failure
   const all = records.filter(({ instead }) => instead?.includes('status 501'))
-  const isCalled = ({ detail }: PodAssumption): boolean => {
-    const start = /^the route (?:[A-Z]+ )?(\/[^\s{?]+)/.exec(detail)?.[1]
-    return start !== undefined && path.startsWith(start)
-  }
-  return all.find(isCalled) ?? all.at(-1)
+  return all.find(({ lacks }) => lacks?.type === 'route' && path.startsWith(lacks.name)) ?? all.at(-1)
 }
 
 /** Makes a finding a warning without a culprit, if an ignored setting names its port or path, or a route is missing. */
@@ -55,13 +51,13 @@ export function withImitationGap<T extends Diagnosis>(diagnosis: T, snapshot: Sn
   if (!pod) return diagnosis
   const mentioned = valuesOf(diagnosis).flatMap((value) => value.match(pathOrPort) ?? [])
   const mayExplain = (record: PodAssumption): boolean => {
-    const name = /^the (?:option|variable) (\S+) of /.exec(record.detail)?.[1]
-    if (!name) return false
-    const value = valueOf(name, record, pod, snapshot)
+    const { lacks } = record
+    if (!lacks || lacks.type === 'route') return false
+    const value = valueOf(lacks, record, pod, snapshot)
     const port = value.startsWith('/') ? undefined : /\d{2,5}$/.exec(value)?.[0]
     return port
       ? mentioned.includes(port)
-      : changesServing.test(name) || (value[0] === '/' && mentioned.includes(value))
+      : changesServing.test(lacks.name) || (value[0] === '/' && mentioned.includes(value))
   }
   const records = recordsOf(pod, snapshot)
   const feature = missingFeature(diagnosis, records)

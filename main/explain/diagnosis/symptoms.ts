@@ -1,7 +1,7 @@
 /** Looks for the cause of a symptom in the pods that take part in it. */
 import { buildCommand } from '../../text/build-command.ts'
 import { joined, literal, prose, unmarked } from '../../text/marked-text.ts'
-import { code, evidence, type Context, type Diagnosis } from './diagnosis.ts'
+import { code, reportEvidence, type Context, type Diagnosis } from './diagnosis.ts'
 import { reportsOf, valuesOf } from './failure-terms.ts'
 import { mismatchesOf, type Mismatch } from './mismatches.ts'
 import { errorsOf, isRefusedDownload, lastErrorText, lastLimitOf } from './rules/last-error.ts'
@@ -47,7 +47,7 @@ function causedByTypo(symptom: Diagnosis, { reason, cause, suspects, next, isCon
     isConflict,
     // Only a new container gets other variables.
     needsNewPod: isConflict ?? symptom.needsNewPod,
-    evidence: [...evidence('Symptom', unmarked(symptom.cause)), ...symptom.evidence],
+    evidence: [...reportEvidence('Symptom', unmarked(symptom.cause)), ...symptom.evidence],
   }
 }
 

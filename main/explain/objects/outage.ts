@@ -8,7 +8,7 @@ export type Impact = readonly [stops: string, continues: string]
 /** `covered` applies while another replica works. */
 type Impacts = { readonly down: Impact } & Partial<Record<NonNullable<ComponentFault['extent']> | 'covered', Impact>>
 
-const noApi: Impact = ['kubectl fails and no object can be changed', 'running pods and their Services']
+const noApi: Impact = ['no object can be changed and kubectl fails', 'running pods and their Services']
 const readOnly: Impact = [
   'creating and updating objects, including the nodes’ heartbeats',
   'reads, running pods and their traffic',

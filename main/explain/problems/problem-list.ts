@@ -114,7 +114,7 @@ function listed(finding: Finding, problem: Problem | undefined, showSecrets: boo
     history: (history && historyText(history)) || undefined,
     change: withoutUndo(history?.change),
     nearbyChange: withoutUndo(history?.nearby),
-    evidence,
+    evidence: evidence.map(({ source, text }) => ({ source, text })),
   }
 }
 

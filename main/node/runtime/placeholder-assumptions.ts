@@ -41,9 +41,9 @@ export function assume(
   container: Container,
   kind: AssumptionKind,
   detail = '',
-  options: Partial<Pick<Assumption, 'field' | 'image' | 'instead'>> & { readonly note?: Note | null } = {},
+  options: Partial<Pick<Assumption, 'field' | 'image' | 'instead' | 'lacks'>> & { readonly note?: Note | null } = {},
 ): void {
-  const { image = container.config.image, instead } = options
+  const { image = container.config.image, instead, lacks } = options
   // A program cannot tell which of `command` and `args` gave it an option.
   const field =
     options.field === undefined || options.field === 'args' ? commandField(container, detail) : options.field
@@ -56,6 +56,7 @@ export function assume(
     image,
     detail: detail.slice(0, detailMax),
     ...(instead && { instead: instead.slice(0, detailMax) }),
+    ...(lacks && { lacks: { ...lacks, name: lacks.name.slice(0, detailMax) } }),
   }
   container.assumptions ??= new Map()
   const key = `${kind} ${field} ${image} ${record.detail}`

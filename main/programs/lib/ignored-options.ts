@@ -10,7 +10,10 @@ const defaultOptions = ['-g daemon off;', '-c /etc/envoy/envoy.yaml', '-jar /app
 
 /** `option` has its dashes, and no value. */
 export function noteIgnoredOption(context: ProcessContext, program: string, option: string): void {
-  context.notSimulated(`the option ${option} of ${program}`, 'it is ignored', { manual, assumed: { field: 'args' } })
+  context.notSimulated(`the option ${option} of ${program}`, 'it is ignored', {
+    manual,
+    assumed: { field: 'args', lacks: { type: 'option', name: option } },
+  })
 }
 
 /** Gives a note for each option other than those in `used`, which are named without dashes. */
@@ -25,7 +28,10 @@ export function noteIgnoredOptions(context: ProcessContext, program: string, use
 /** Gives a note for each of `names` that is set. They are variables that the real program reads. */
 export function noteIgnoredVariables(context: ProcessContext, program: string, names: readonly string[]): void {
   for (const name of names.filter((each) => context.env.get(each)))
-    context.notSimulated(`the variable ${name} of ${program}`, 'it is ignored', { manual, assumed: { field: 'env' } })
+    context.notSimulated(`the variable ${name} of ${program}`, 'it is ignored', {
+      manual,
+      assumed: { field: 'env', lacks: { type: 'variable', name } },
+    })
 }
 
 /**
@@ -41,6 +47,7 @@ export function unsimulatedRoute(
   const isProbe = /^kube-(?:probe|lifecycle)\//.test(request.headers['user-agent'] ?? '')
   const instead = isProbe ? 'a probe or hook passes' : 'it answers with status 501'
   const feature = `the route ${route} of ${program}`
-  context.notSimulated(feature, instead, { manual })
+  const name = /\/[^\s{?]+/.exec(route)?.[0]
+  context.notSimulated(feature, instead, { manual, assumed: { lacks: name ? { type: 'route', name } : undefined } })
   return textResponse(isProbe ? 200 : 501, `${noteText({ feature, instead })}\n`)
 }

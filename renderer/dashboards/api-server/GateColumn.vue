@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { Check, X } from '@lucide/vue'
+import { capitalized } from '../../../preload/contract/letter-case.ts'
 import type { RequestStage } from '../../../preload/contract/dashboards.ts'
 import { useDiagnosisVisibility } from '../../shared/stores/diagnosis-visibility.ts'
 import { stages } from './stages.ts'
@@ -22,7 +23,7 @@ const diagnosis = useDiagnosisVisibility()
     :class="isAtRest ? 'at-rest' : [arrived ? stage.outcome : 'skipped', { arrived, left }]"
     :aria-pressed="chosen && !diagnosis.awaitsPrediction"
     :data-part="stage.name.toLowerCase().replace(' ', '-')"
-    :title="isAtRest ? undefined : `${stages[stage.name].text}: ${stage.summary}`"
+    :title="isAtRest ? undefined : `${capitalized(stages[stage.name].action)}: ${stage.summary}`"
   >
     <span class="words">
       <b class="question">{{ stages[stage.name].question }}</b>
@@ -33,7 +34,7 @@ const diagnosis = useDiagnosisVisibility()
       <span v-if="arrived && stage.outcome === 'failed'" class="token fact"><X :size="12" />{{ code }}</span>
       <span v-else-if="arrived && stage.outcome === 'passed'" class="tick"><Check :size="12" :stroke-width="3" /></span>
     </span>
-    <span v-if="isAtRest" class="result second">{{ stages[stage.name].text }}</span>
+    <span v-if="isAtRest" class="result second">{{ capitalized(stages[stage.name].action) }}</span>
     <span v-else class="result">{{ arrived ? stage.summary : 'Not reached' }}</span>
   </button>
 </template>

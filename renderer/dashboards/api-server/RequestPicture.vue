@@ -115,7 +115,9 @@ const notedError = computed(
 const outage = useOutage('etcd')
 const etcdFault = computed(() => {
   const isFailing = lab.process(props.instance.processId)?.failingChecks?.some((name) => name.startsWith('etcd'))
-  return outage.value?.summary ?? (isFailing || props.instance.summary.includes('etcd') ? 'unreachable' : '')
+  const { summary } = props.instance
+  const lacksEtcd = summary === 'cannot reach etcd' || summary === 'cannot write to etcd'
+  return outage.value?.summary ?? (isFailing || lacksEtcd ? 'unreachable' : '')
 })
 const wires = computed((): Wire[] => {
   const stage = (index: number, isLit: boolean): Partial<Wire> => ({

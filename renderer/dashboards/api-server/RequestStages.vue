@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { X } from '@lucide/vue'
 import { computed, onMounted, useTemplateRef } from 'vue'
+import { capitalized } from '../../../preload/contract/letter-case.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useLatest } from '../../shared/bridge/stream.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
@@ -50,7 +51,7 @@ const note = computed(() => {
       <section v-for="stage in detailed" :key="stage.name" class="stage" :aria-label="stage.name">
         <div>
           <h3>{{ stage.name }}</h3>
-          <p class="third">{{ stages[stage.name].text }}</p>
+          <p class="third">{{ capitalized(stages[stage.name].action) }}</p>
         </div>
         <div>
           <dl v-if="stage.facts.length > 0">

@@ -30,7 +30,7 @@ const facts = computed((): RequestStage['facts'] => {
     <p v-else>
       <b>{{ stage.name }}&nbsp;</b>
       <span class="second"
-        >{{ stages[stage.name].text.toLowerCase()
+        >{{ stages[stage.name].action
         }}<template v-if="stages[stage.name].refusal"
           >. A refusal here would be {{ stages[stage.name].refusal }}</template
         >.</span

@@ -118,9 +118,7 @@ export function requestSteps(detail: RequestDetail): string[] {
   const hasEnding = relay || (code >= 400 && !failedStage(detail))
   return [
     `${summary.isUsers ? 'Your client' : summary.client} sends ${title}.`,
-    ...visitedStages(detail).map(
-      ({ name, summary: result }) => `${name} ${stages[name].text.toLowerCase()}. Result: ${result}.`,
-    ),
+    ...visitedStages(detail).map(({ name, summary: result }) => `${name} ${stages[name].action}. Result: ${result}.`),
     ...(hasEnding ? [`No gate refused the request, ${serverOutcome(detail)}.`] : []),
   ]
 }

@@ -4,26 +4,32 @@ import type { RequestStage, StageName } from '../../../preload/contract/dashboar
 
 interface Stage {
   readonly icon: Component
-  readonly text: string
+  /** Follows the stage's name in a sentence. */
+  readonly action: string
   /** What a gate asks, and how it refuses. */
   readonly question?: string
   readonly refusal?: string
 }
 
 export const stages: Readonly<Record<StageName, Stage>> = {
-  Authentication: { icon: IdCard, text: 'Identifies the user', question: 'Who are you?', refusal: '401 Unauthorized' },
+  Authentication: {
+    icon: IdCard,
+    action: 'identifies the user',
+    question: 'Who are you?',
+    refusal: '401 Unauthorized',
+  },
   'Flow control': {
     icon: ListOrdered,
-    text: 'Queues under load',
+    action: 'queues under load',
     question: 'Is there room?',
     refusal: '429 Too Many Requests',
   },
-  Authorization: { icon: KeyRound, text: 'Checks permissions', question: 'May you?', refusal: '403 Forbidden' },
-  'Mutating admission': { icon: PenLine, text: 'May edit the object', question: 'Anything to add?' },
-  Validation: { icon: ListChecks, text: 'Checks each field', question: 'Well formed?', refusal: '422 Invalid' },
-  'Validating admission': { icon: ShieldCheck, text: 'Enforces policies', question: 'Within policy?' },
-  etcd: { icon: Database, text: 'Stores the object' },
-  Watchers: { icon: Radio, text: 'Receive the change' },
+  Authorization: { icon: KeyRound, action: 'checks permissions', question: 'May you?', refusal: '403 Forbidden' },
+  'Mutating admission': { icon: PenLine, action: 'may edit the object', question: 'Anything to add?' },
+  Validation: { icon: ListChecks, action: 'checks each field', question: 'Well formed?', refusal: '422 Invalid' },
+  'Validating admission': { icon: ShieldCheck, action: 'enforces policies', question: 'Within policy?' },
+  etcd: { icon: Database, action: 'stores the object' },
+  Watchers: { icon: Radio, action: 'receive the change' },
 }
 
 /** What a gate's refusal means, before the server's own words. */

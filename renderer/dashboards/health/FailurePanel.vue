@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { pastInabilities, type InstanceSummary } from '../../../preload/contract/component-health.ts'
 import { componentDeclarations, type ComponentName } from '../../../preload/contract/components.ts'
 import CauseText from '../../shared/design/CauseText.vue'
 import { useChangeSearches } from '../../objects/diagnosis/change-searches.ts'
@@ -24,7 +25,7 @@ import { useTime } from '../../shared/stores/time.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
 import { findingId } from '../../../main/explain/diagnosis/brief.ts'
 import { impactOf } from '../../../main/explain/objects/outage.ts'
-import { capitalized } from '../../../preload/contract/letter-case.ts'
+import { asSentence } from '../../../preload/contract/letter-case.ts'
 
 /** Why an instance does not work, and what follows from that. `brief` leaves a tab more room. */
 const props = defineProps<{
@@ -50,10 +51,12 @@ const isOpen = ref(false)
 const hasDetails = computed(
   () => !!(fault.value?.consequence || fault.value?.suspects?.length || fault.value?.checked || fault.value?.history),
 )
+const pastForms: Partial<Record<InstanceSummary, string>> = pastInabilities
 const headline = computed(() => {
   const { summary, processId } = props.instance
   const name = props.component === 'runtime' ? processId.split('@')[0] : componentDeclarations[props.component].process
-  if (summary.startsWith('cannot')) return `${name} ${isPast.value ? summary.replace('cannot', 'could not') : summary}`
+  const past = pastForms[summary]
+  if (past) return `${name} ${isPast.value ? past : summary}`
   return `${name} ${isPast.value ? 'was' : 'is'} ${summary}`
 })
 const lines = computed(() => {
@@ -67,7 +70,6 @@ const isNodeOff = computed(() => lab.machines.find(({ name }) => name === props.
 const keepsLease = computed(
   () => props.holdsLease && props.instance.state === 'degraded' && props.instance.extent !== 'stale',
 )
-const sentenceOf = (text: string): string => `${text.startsWith('kubectl') ? text : capitalized(text)}.`
 const impact = computed(() =>
   impactOf(props.component, props.instance, {
     extent: fault.value?.extent,
@@ -134,11 +136,11 @@ function powerOn(): void {
     <dl v-if="!brief" class="impact" data-part="explanation">
       <div>
         <dt class="stops">What stops</dt>
-        <dd>{{ sentenceOf(impact[0]) }}</dd>
+        <dd>{{ asSentence(impact[0]) }}</dd>
       </div>
       <div>
         <dt>What keeps working</dt>
-        <dd>{{ sentenceOf(impact[1]) }}</dd>
+        <dd>{{ asSentence(impact[1]) }}</dd>
       </div>
     </dl>
   </section>

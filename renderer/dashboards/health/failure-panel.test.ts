@@ -72,3 +72,17 @@ test('a lesser place leaves the cause to the failure panel', async () => {
   panel.unmount()
   await expect.poll(() => notice.text(), { timeout: 20_000 }).toBe('shown')
 })
+
+test('a summary with a verb of its own gets no second one', async () => {
+  withLab()
+  const listen = (name: string, _: unknown, emit: (event: unknown) => void) => {
+    if (name === 'observe.instance') emit(report)
+    return () => {}
+  }
+  useBridge({ ...bridge(), listen: listen as Bridge['listen'] })
+  const summary = 'has no working pod network'
+  const instance = { state: 'degraded', summary, name: 'a', machine: 'a', processId: 'kubelet@a' } as const
+  const view = show(FailurePanel, { props: { component: 'kubelet', instance } })
+  await expect.poll(() => view.text(), { timeout: 20_000 }).toContain(`kubelet ${summary}`)
+  view.unmount()
+})

@@ -1,12 +1,12 @@
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
 import type { HistoryRecord } from '../../../preload/contract/history.ts'
-import { capitalized } from '../../../preload/contract/letter-case.ts'
+import { asSentence, capitalized } from '../../../preload/contract/letter-case.ts'
 import type { PodLane, PodStage, PodStageName } from '../../../preload/contract/topics/pod-lanes.ts'
 import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
 import { code, prose, type Prose } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
 import { durationText } from '../../../main/text/time.ts'
-import { briefError, podText, sentence, type Story } from '../node/story.ts'
+import { briefError, podText, type Story } from '../node/story.ts'
 import { listText } from '../picture/words.ts'
 
 export const stageTitles: Readonly<Record<PodStageName, readonly [short: string, long: string]>> = {
@@ -58,7 +58,7 @@ export function orderLanes(lanes: readonly PodLane[]): PodLane[] {
 
 export function stageText({ state, detail }: PodStage): string {
   if (state === 'waiting') return 'The pod has not reached this stage.'
-  return sentence(briefError(detail))
+  return asSentence(briefError(detail))
 }
 
 const placeOf = (lane: PodLane): string => {

@@ -10,7 +10,8 @@ import {
 } from '../../../preload/contract/topics/pod-lanes.ts'
 import { code, prose } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
-import { briefError, podText, sentence, type Story } from '../node/story.ts'
+import { asSentence } from '../../../preload/contract/letter-case.ts'
+import { briefError, podText, type Story } from '../node/story.ts'
 import { listText } from '../picture/words.ts'
 
 /** What the EndpointSlice controller did about a pod that stopped. `slices` are names. */
@@ -91,7 +92,7 @@ function endClause({ signal, exit, preStop, sidecar }: ContainerStop, shutdown: 
 export function containerText(stop: ContainerStop, shutdown: PodShutdown): string {
   const name = `${stop.sidecar ? 'Sidecar' : 'Container'} ${stop.name}`
   if (stop.error !== undefined)
-    return `${name} could not be stopped. ${stop.error && sentence(briefError(stop.error))}`.trim()
+    return `${name} could not be stopped. ${stop.error && asSentence(briefError(stop.error))}`.trim()
   const clauses = [hookClause(stop), stop.signal && `got ${stop.signal.name}`, endClause(stop, shutdown)]
   const told = clauses.filter((clause) => clause !== undefined)
   return told.length > 0 ? `${name} ${listText(told)}.` : ''
@@ -180,7 +181,7 @@ export function shutdownStory(lane: PodLane, shutdown: PodShutdown, endpoints: E
   const isUnstopped = telling?.error !== undefined
   const trouble = [
     !cause && hiddenReason,
-    message && sentence(message),
+    message && asSentence(message),
     isUnstopped && containerText(telling, shutdown),
   ]
   return {

@@ -33,17 +33,16 @@ export function coreReference(kind: string, key: string): ObjectReference {
   return { group: '', kind, namespace: key.split('/')[0]!, name: nameIn(key) }
 }
 
-export function sentence(clause: string): string {
-  return `${clause.replace(/^(the|container|network|failed|waiting|asking|pulling|starting|attaching)\b/, (word) => word[0]!.toUpperCase() + word.slice(1)).replace(/[.\s]+$/, '')}.`
-}
-
 const briefMax = 170
 
 /** Shortens a wrapped Go error to its first and last parts, which say what failed and why. */
 export function briefError(message: string): string {
   const socket = /dial unix (\S+): connect/.exec(message)?.[1]
   if (socket && message.includes('connection error')) return `Nothing answers on the socket ${socket}`
-  const plain = message.replace(/rpc error: code = \w+ desc = /g, '').replace(/\b([0-9a-f]{12})[0-9a-f]{52}\b/g, '$1')
+  const plain = message
+    .trim()
+    .replace(/rpc error: code = \w+ desc = /g, '')
+    .replace(/\b([0-9a-f]{12})[0-9a-f]{52}\b/g, '$1')
   const parts = plain.split(': ')
   while (parts.length > 2 && parts.join(': ').length > briefMax) parts.splice(1, 1)
   const text = parts.join(': ')

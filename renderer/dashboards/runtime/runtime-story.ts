@@ -1,12 +1,12 @@
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
-import { capitalized } from '../../../preload/contract/letter-case.ts'
+import { asSentence, capitalized } from '../../../preload/contract/letter-case.ts'
 import { criWords } from '../../../preload/contract/work-wording.ts'
 import { secondsText } from '../../../preload/contract/shutdown-text.ts'
 import type { CallRecord, CriContainer, CriRecord, CriSandbox, CriView } from '../../../preload/contract/topics/node.ts'
 import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
 import { code, prose, type Prose } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
-import { briefError, podText, sentence, type Story } from '../node/story.ts'
+import { briefError, podText, type Story } from '../node/story.ts'
 
 export const shortImage = (image: string): string => image.split('@')[0]!.split('/').at(-1)!
 const isTeardown = ({ method }: CallRecord): boolean => /^(Stop|Remove)/.test(method)
@@ -82,7 +82,7 @@ function stopText({ stop, container, pending, durationMs }: CallRecord): string 
 
 export function callText(call: CallRecord, { sandbox }: CriRecord): string {
   const { method, container, about, error, pending } = call
-  if (error) return sentence(briefError(error))
+  if (error) return asSentence(briefError(error))
   if (method === 'StopContainer') return stopText(call)
   const texts: Readonly<Record<string, string>> = {
     RunPodSandbox: sandbox?.hostNetwork

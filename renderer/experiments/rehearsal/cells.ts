@@ -27,10 +27,8 @@ export function findingsOf(cell: RehearsalCell, report: RehearsalReport): Findin
   return report.findings.filter(({ id }) => cell.findings.includes(id))
 }
 
-/** A finding's cause, without the sentence that its list of causes starts with. */
-export function leadOf({ cause, causes: [first] }: Finding): string {
-  return first ? cause.replace(`${first.count.toLocaleString('en-US')} ${first.text}.`, '').trim() : cause
-}
+/** A finding's cause, without what its list of causes says. */
+export const leadOf = ({ cause, circumstances = cause }: Finding): string => circumstances
 
 export function lookOf(cell: RehearsalCell, report: RehearsalReport): CellLook {
   if (cell.status === 'skipped') return { mark: undefined, title: 'Does not apply', detail: '' }

@@ -109,7 +109,7 @@ export function findingsOf(workload: ObjectId, scenario: ScenarioName, results: 
       ...(problem?.target && { target: problem.target }),
       scenario,
       title: problem?.title ?? `Lost ${grouped(figures.lost)} of ${grouped(figures.requests)} requests`,
-      cause: problem?.cause ?? explainLoss(scenario, causes[0]!, affected),
+      ...(problem ? { cause: problem.cause } : explainLoss(scenario, causes[0]!, affected)),
       causes,
       ...(hook !== undefined && { caveat: hookCaveat(hook) }),
       ...figures,
@@ -135,12 +135,18 @@ function lossAhead(result: SeedResult): string {
   return `A request is about to fail. ${loss}, ${count === result.lost ? 'all' : `among them ${grouped(count)}`} ${text}.`
 }
 
-function explainLoss(scenario: ScenarioName, main: FindingCause, results: readonly SeedResult[]): string {
-  return [
-    ...(results.some((result) => result.hadOutage) ? ['For a time, no replica was Ready.'] : []),
-    `${grouped(main.count)} ${main.text}.`,
-    ...(scenario === 'upgrade' && isAtStop(main) ? ["The previous release's spec decides how its pods stop."] : []),
-  ].join(' ')
+function explainLoss(
+  scenario: ScenarioName,
+  main: FindingCause,
+  results: readonly SeedResult[],
+): Pick<Finding, 'cause' | 'circumstances'> {
+  const before = results.some((result) => result.hadOutage) ? ['For a time, no replica was Ready.'] : []
+  const after =
+    scenario === 'upgrade' && isAtStop(main) ? ["The previous release's spec decides how its pods stop."] : []
+  return {
+    cause: [...before, `${grouped(main.count)} ${main.text}.`, ...after].join(' '),
+    circumstances: [...before, ...after].join(' '),
+  }
 }
 
 const justBefore = (timeMs: number): number => Math.ceil(timeMs) - 1

@@ -42,8 +42,8 @@ export function remediesFor(
   const fixes = new Remedies(input, workload)
   const causes = new Set(results.flatMap((result) => result.causes.map(({ cause }) => cause)))
   const problems = results.flatMap((result) => result.problems)
-  const has = (kind: string, cause = /^/): boolean =>
-    problems.some((each) => each.kind === kind && cause.test(each.messages ?? each.cause))
+  const has = (kind: string, message = /^/): boolean =>
+    problems.some((each) => each.kind === kind && message.test(each.messages ?? ''))
   const isRollout = scenario === 'rolling-restart' || scenario === 'upgrade'
   const outage = (): Remedy | undefined => {
     if (isRollout) return fixes.surge() ?? fixes.replicas()

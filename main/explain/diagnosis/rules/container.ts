@@ -2,7 +2,7 @@ import type { StartFailure } from '../../../../preload/contract/object-failure.t
 import type { ContainerStateTerminated } from '../../../api/generated/types.ts'
 import { buildCommand } from '../../../text/build-command.ts'
 import { prose, type Prose } from '../../../text/marked-text.ts'
-import { code, evidence, kubectl, type Finding, type LogSource } from '../diagnosis.ts'
+import { code, evidence, kubectl, reportEvidence, type Finding, type LogSource } from '../diagnosis.ts'
 import {
   exitCodeText,
   failingStage,
@@ -234,7 +234,7 @@ function crash(subject: ContainerSubject): Finding | undefined {
   const log = { namespace, pod: name, container: spec.name, previous: !terminated, restarts: status.restartCount }
   const finding =
     end === 'out-of-memory' ? outOfMemory(subject) : (killed(subject, end) ?? exited(subject, exit, end, log))
-  const facts = [...evidence('Last termination', ending), ...evidence('Termination message', exit.message)]
+  const facts = [...evidence('Last termination', ending), ...reportEvidence('Termination message', exit.message)]
   const tail = evidence('Last log lines', fetchedLog(subject)?.text.split('\n').slice(-5).join('\n'))
   return { ...finding, log, evidence: [...finding.evidence, ...facts, ...tail] }
 }

@@ -7,7 +7,7 @@ import type { ContainerStatus } from '../../../api/generated/types.ts'
 import { filterResults } from '../../../api/machinery/scheduler-message.ts'
 import { lastSeen } from '../../objects/events.ts'
 import type { ApiObject } from '../../objects/object.ts'
-import { condition, conditionEvidence, eventEvidence, evidence, type Evidence } from '../diagnosis.ts'
+import { condition, conditionEvidence, eventEvidence, evidence, reportEvidence, type Evidence } from '../diagnosis.ts'
 import { killIn } from '../judges/container.ts'
 import type { Snapshot, Stored } from '../snapshot.ts'
 import { logKey } from '../log-path.ts'
@@ -52,9 +52,13 @@ function inCondition(object: ApiObject, type: string, status: string): Message |
   return found && { text: found.message ?? '', reason: '', time: 0, evidence: conditionEvidence(found) }
 }
 
-function inStatus(source: string, state: { reason?: string; message?: string } | undefined): Message | undefined {
+function inStatus(
+  source: string,
+  state: { reason?: string; message?: string } | undefined,
+  quote = reportEvidence,
+): Message | undefined {
   const { reason = '', message = '' } = state ?? {}
-  return state && { text: message, reason, time: 0, evidence: evidence(source, message || reason) }
+  return state && { text: message, reason, time: 0, evidence: quote(source, message || reason) }
 }
 
 function statusOf({ object, container }: FailureSubject): ContainerStatus | undefined {
@@ -231,7 +235,7 @@ const stopReasons: Patterns<string> = [
  */
 export function kubeletStop(subject: FailureSubject): Message | undefined {
   const { status } = subject.object as Stored<'Pod'>
-  if (status?.phase !== 'Succeeded') return inStatus('Pod status', status)
+  if (status?.phase !== 'Succeeded') return inStatus('Pod status', status, evidence)
   const disruption = condition(subject.object, 'DisruptionTarget', 'True')
   if (disruption?.reason !== 'TerminationByKubelet') return event(subject, /^Evicted$/)
   const text = disruption.message ?? ''
@@ -259,7 +263,7 @@ const provisioningReasons: Patterns<Typed.Failures['provisioning']['reason']> = 
 export function fetchedLog(subject: FailureSubject): ReturnType<typeof inStatus> {
   const { object, container = '', snapshot } = subject
   const lines = snapshot.sources.logs()[logKey(object, container, lastExit(subject)?.exitCode ?? 0)]
-  return lines && inStatus('Log', { message: lines.join('\n') })
+  return lines && inStatus('Log', { message: lines.join('\n') }, evidence)
 }
 
 /** Repeats of an Event are rate-limited, so its last report may be this much older than the last occurrence. */
@@ -340,6 +344,9 @@ export function failureInMessages<S extends Typed.Stage>(
 export function failureEvidence(subject: FailureSubject, stage: Typed.Stage): Evidence[] {
   return readers[stage].find(subject)?.evidence ?? []
 }
+
+export const failureReason = (subject: FailureSubject, stage: Typed.Stage): string | undefined =>
+  readers[stage].find(subject)?.reason
 
 /** Reads the image, as the pod named it, from the message of a waiting container. A registry's own error has none. */
 export const triedImageIn = (message = ''): string | undefined =>

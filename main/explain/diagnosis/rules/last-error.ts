@@ -1,7 +1,7 @@
 /** The last thing that went wrong with an object, for a finding that knows no cause. */
 import type { Failures } from '../../../../preload/contract/object-failure.ts'
 import { prose, type Prose } from '../../../text/marked-text.ts'
-import { evidence, type Diagnosis } from '../diagnosis.ts'
+import { reportEvidence, type Diagnosis } from '../diagnosis.ts'
 import { lastSeen, sortEvents } from '../../objects/events.ts'
 import { groupBy } from '../../objects/group-by.ts'
 import { perObject } from '../../objects/memo.ts'
@@ -74,7 +74,7 @@ export function withWarnings(diagnosis: Diagnosis, snapshot: Snapshot): Diagnosi
   const reported = [...new Set([origin, ...path])].flatMap((object) => {
     const event = snapshot.events(object, /^(?!BackOff$)/).find(({ type }) => type === 'Warning')
     if (!event?.message || snapshot.secondsSince(event.lastTimestamp ?? event.eventTime) > recentSeconds) return []
-    return evidence(`Event ${event.reason} of ${object.kind} ${object.metadata.name}`, event.message)
+    return reportEvidence(`Event ${event.reason} of ${object.kind} ${object.metadata.name}`, event.message)
   })
   const added = reported.filter(({ text }) => !own.some((each) => each.text === text)).slice(0, warningsMax)
   return added.length > 0 ? { ...diagnosis, evidence: [...own, ...added] } : diagnosis

@@ -4,7 +4,7 @@ import { code, condition, evidence, kubectl, type Finding } from '../diagnosis.t
 import type { Snapshot, Stored } from '../snapshot.ts'
 import { fieldOf, podField } from '../suspects.ts'
 import { fixStep, withoutValue } from './advice.ts'
-import { failureEvidence, innermostError } from './failure-messages.ts'
+import { failureEvidence, failureReason, innermostError } from './failure-messages.ts'
 import { failureOf } from './failures.ts'
 import { missingData } from './missing-data.ts'
 import { quantityText, tinyMemoryLimit } from './pod-resources.ts'
@@ -48,7 +48,7 @@ export function setupFailure(pod: Pod, snapshot: Snapshot): Finding | undefined 
   const node = snapshot.get('Node', pod.spec?.nodeName ?? '')
   // A lab knows of the failure before its Event is stored.
   const lackedNetwork = facts[0]
-    ? facts[0].source === 'Event NetworkNotReady'
+    ? failureReason(subject, 'setup') === 'NetworkNotReady'
     : failure.reason === 'network' && !failure.error
   if (lackedNetwork && node && !lacksNetwork(node)) return undefined
   const advice = adviceFor(pod, failure, snapshot)

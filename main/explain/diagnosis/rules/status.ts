@@ -9,6 +9,7 @@ import {
   conditionEvidence,
   evidence,
   kubectl,
+  reportEvidence,
   reportedBy,
   reportText,
   type Context,
@@ -55,7 +56,7 @@ export function diagnoseStatus(object: ApiObject, { snapshot }: Context): RuleRe
     return {
       ...reportedBy(shown, 'Failed'),
       cause: prose`${titleOf(object)} reports a failure: ${code(sentence.slice(0, sentenceLengthMax))}.`,
-      evidence: shown ? conditionEvidence(shown) : evidence('Status', sentence),
+      evidence: shown ? conditionEvidence(shown) : reportEvidence('Status', sentence),
       next: next(),
     }
   }

@@ -21,7 +21,7 @@ function setUp(bytes = 1_000_000) {
   }
   return { survey, causeAt }
 }
-const down = (since: number, cause: string): Fault => ({ since, summary: 'down', cause })
+const down = (since: number, cause: string): Fault => ({ since, summary: 'not running', cause })
 
 test('gives the diagnosis that held at each instant, from when the fault began', () => {
   const { survey, causeAt } = setUp()

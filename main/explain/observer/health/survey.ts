@@ -11,7 +11,7 @@ import type { ShellCommand } from '../../../../preload/contract/finding.ts'
 import { componentDeclarations, type ComponentName } from '../../../../preload/contract/components.ts'
 import { podKind } from '../../../api/kinds/core/pod/pod.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
-import { evidence } from '../../diagnosis/diagnosis.ts'
+import { evidence, reportEvidence } from '../../diagnosis/diagnosis.ts'
 import { clockText } from '../../../text/time.ts'
 import { systemNamespace, type ObservedCluster } from './facts/cluster.ts'
 import { logCommand } from './facts/commands.ts'
@@ -228,7 +228,7 @@ function findingOf(instance: Instance, fault: Fault, id: string): ComponentFault
     ...{ id, state, summary, extent, since, dependency, instance: { component, name } },
     ...{ code, cause, consequence, error, suspects, checked, history, next, warning, forbiddenUser },
     reason: reasons[state],
-    evidence: [...evidence(source, `${summary} since ${clockText(since)}`), ...evidence('Error', error)],
+    evidence: [...evidence(source, `${summary} since ${clockText(since)}`), ...reportEvidence('Error', error)],
   }
 }
 

@@ -79,7 +79,7 @@ function pull({ pod, progress: { pulling, pulledMs }, status }: LaneSource): Res
   const needed = holds(status, 'Initialized') ? [...initContainers, ...containers] : initContainers.slice(0, 1)
   const images = [...new Set(needed.map(({ image }) => image))].join(', ')
   return pulledMs === undefined
-    ? ['done', 'cached', `${images} was already on the node`]
+    ? ['done', 'cached', `the node already had ${images}`]
     : ['done', `${(pulledMs / 1_000).toFixed(1)} s`, `the runtime pulled ${images}`]
 }
 

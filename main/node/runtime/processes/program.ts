@@ -18,7 +18,7 @@ import type { Terminal } from './terminal.ts'
 import { withFailure } from '../../../api/machinery/typed-failure.ts'
 import type { Actor } from '../../../kernel/sender.ts'
 import type { ExitCauses } from './exit-causes.ts'
-import type { AssumptionKind } from '../../../api/machinery/assumption.ts'
+import type { Assumption, AssumptionKind } from '../../../api/machinery/assumption.ts'
 import type { RefusalTrail } from '../refusals/refusal-trail.ts'
 import type { Protocol } from '../../../kernel/network/connection.ts'
 
@@ -161,7 +161,7 @@ export interface ContainerFacts extends Declared {
 
 export interface ProgramNoteOptions extends NoteOptions {
   /** How Assumed lists the note. `field` is a path in the container, and null leaves the note out. */
-  readonly assumed?: { readonly kind?: AssumptionKind; readonly detail?: string; readonly field?: string } | null
+  readonly assumed?: Partial<Pick<Assumption, 'kind' | 'detail' | 'field' | 'lacks'>> | null
 }
 
 /** Namespaces that a process joined with setns(2). Its children inherit them. */

@@ -16,7 +16,7 @@ import {
   type SelectedPod,
 } from '../../candidates/service-pods.ts'
 import { nearMisses } from '../../../../main/explain/objects/relations/selector-search.ts'
-import type { Fault, ServiceFacts } from './service-facts.ts'
+import type { ServiceFacts } from './service-facts.ts'
 import type { PortTraffic } from './traffic.ts'
 
 /** An endpoint, or a pod that could have been one. */
@@ -30,6 +30,8 @@ export interface EndpointRow {
   readonly label: string
   /** A clause for the verdict, unless it is serving. */
   readonly cause: string
+  /** Set if the cause is about all such rows, and names none of them. */
+  readonly isCauseShared?: true
   readonly port?: number
   /** Its own name under a headless Service. */
   readonly hostname?: string | undefined
@@ -50,7 +52,10 @@ const heldTexts: Readonly<Record<PodState, readonly [label: string, predicate: s
 }
 
 /** Why an endpoint fails the connections that are sent to it. */
-function failureOf(backend: Backend, traffic: PortTraffic): Fault | undefined {
+function failureOf(
+  backend: Backend,
+  traffic: PortTraffic,
+): Pick<EndpointRow, 'label' | 'cause' | 'isCauseShared'> | undefined {
   const name = backend.owner?.metadata.name ?? backend.address
   const host = traffic.hostOf(backend)
   if (host?.state === 'down') return { label: 'Its node is off', cause: `the node of ${name} is off` }
@@ -66,6 +71,7 @@ function failureOf(backend: Backend, traffic: PortTraffic): Fault | undefined {
     return {
       label: `${another ? 'NetworkPolicies drop' : `NetworkPolicy ${only?.name} drops`} port ${backend.port}`,
       cause: closedText(target, traffic.port?.port ?? 0),
+      isCauseShared: true,
     }
   }
   if (!host || !gap) return undefined
@@ -128,7 +134,9 @@ function portlessRows({ service, reader }: ServiceFacts, { port, backends }: Por
       if (!address || known.has(address)) return []
       known.add(address)
       const cause = `EndpointSlice ${metadata.name} has no ${wanted}`
-      return [{ key: address, pod: undefined, address, state: 'lacking', label: `No ${wanted}`, cause }]
+      return [
+        { key: address, pod: undefined, address, state: 'lacking', label: `No ${wanted}`, cause, isCauseShared: true },
+      ]
     }),
   )
 }

@@ -9,7 +9,6 @@ import { counted, countText } from '../../../../main/text/number.ts'
 import type { Diagnosis } from '../../../../main/explain/diagnosis/diagnosis.ts'
 import { concernsPort } from '../../../../main/explain/diagnosis/service-findings.ts'
 import type { Stored } from '../../../../main/explain/diagnosis/snapshot.ts'
-import { firstSentence } from '../../../../main/text/marked-text.ts'
 import { slicesOf } from '../../candidates/service-pods.ts'
 import { captionOf } from '../../diagnosis/caption.ts'
 import { declaredPort, type EndpointRow } from './endpoint-rows.ts'
@@ -27,6 +26,9 @@ export interface PortVerdict {
   /** Set if the text goes on to the ways in from outside, and finds no fault in them. */
   readonly worksOutside?: boolean
 }
+
+/** Its text is one sentence. `details` follow it, unless a fault outside needs the room. */
+type InsideVerdict = PortVerdict & { readonly details?: readonly string[] }
 
 export const selectorText = ({ spec }: Service): string => formatSelector(selectorFromSet(spec?.selector))
 export const balancerAddress = ({ status }: Service): string | undefined => {
@@ -51,8 +53,9 @@ function causeAmong(rows: readonly EndpointRow[]): string {
   const [first] = rows
   if (!first) return ''
   const others = rows.filter(({ label }) => label === first.label).length - 1
-  const isNamed = first.cause.includes(first.pod?.metadata.name ?? first.address)
-  return others > 0 && isNamed ? `${first.cause}; the same holds for ${countText(others)} more` : first.cause
+  return others > 0 && !first.isCauseShared
+    ? `${first.cause}; the same holds for ${countText(others)} more`
+    : first.cause
 }
 
 /** What the EndpointSlices show. Why they are so is for the finding to say. */
@@ -74,7 +77,7 @@ function strayPort(service: Service, { port, rows }: PortModel): string | undefi
 }
 
 /** What a pod's connections come to. */
-function insideVerdict({ service, finding }: ServiceFacts, model: PortModel): PortVerdict {
+function insideVerdict({ service, finding }: ServiceFacts, model: PortModel): InsideVerdict {
   const { port, traffic, rows, fromPods, policy, addresses } = model
   const because = (cause: string): string => (finding ? '' : `: ${cause}`)
   const { name } = service.metadata
@@ -96,7 +99,8 @@ function insideVerdict({ service, finding }: ServiceFacts, model: PortModel): Po
   if (failing.length > 0) return failed(causeAmong(failing))
   if (policy && !policy.isMild) return failed(policy.cause)
   if (fault) return failed(fault.cause, markOf(fault))
-  if (policy) return { text: `${policy.label} on their way to ${where}. ${asSentence(policy.cause)}`, mark: 'running' }
+  if (policy)
+    return { text: `${policy.label} on their way to ${where}.`, details: [asSentence(policy.cause)], mark: 'running' }
 
   const count = traffic.used.size
   const isKnown = [...traffic.used].every((backend) => traffic.listens(backend))
@@ -105,17 +109,24 @@ function insideVerdict({ service, finding }: ServiceFacts, model: PortModel): Po
   const made = hasSelector(service) ? '' : ', listed without a selector'
   let text = `Traffic to ${where} is sent to ${counted(count, 'endpoint')}${made}`
   if (isKnown) text = `Pods reach ${counted(count, 'endpoint')} at ${where}${made}`
-  if (headless)
-    text = `Headless: ${name} has no cluster IP. DNS returns ${counted(addresses.length, 'endpoint address', 'endpoint addresses')}, and clients connect directly`
+  if (headless) text = `Headless: ${name} has no cluster IP`
+  const details = headless
+    ? [
+        `DNS returns ${counted(addresses.length, 'endpoint address', 'endpoint addresses')}, and clients connect directly.`,
+      ]
+    : []
   const lacking = rows.filter(({ state }) => state === 'lacking')
   const left =
     lacking.length > 0 ? lacking : rows.filter(({ state, pod }) => state === 'held' && !(pod && isPodTerminal(pod)))
-  const worksInside = isKnown || headless
-  if (left.length === 0) return { text: asSentence(text), mark: 'running', worksInside }
+  if (left.length > 0)
+    details.push(
+      `${counted(left.length, 'other')} ${left.length > 1 ? 'get' : 'gets'} no traffic: ${causeAmong(left)}.`,
+    )
   return {
-    worksInside,
-    text: `${text}. ${counted(left.length, 'other')} ${left.length > 1 ? 'get' : 'gets'} no traffic: ${causeAmong(left)}.`,
+    text: `${text}.`,
+    details,
     mark: lacking.length > 0 ? 'pending' : 'running',
+    worksInside: isKnown || headless,
   }
 }
 
@@ -170,17 +181,15 @@ function stateOf(facts: ServiceFacts, model: PortModel): PortVerdict {
   }
   if (!slicesOf(service, reader))
     return { text: 'Its EndpointSlices could not be read, so it is not known where its traffic goes.', mark: 'unknown' }
-  const inside = insideVerdict(facts, model)
+  const { details = [], ...inside } = insideVerdict(facts, model)
   if (inside.mark === 'failed') return inside
   const outside = outsideFault(facts, model)
   if (!outside) {
-    const isOneSentence = firstSentence(inside.text) === inside.text
-    return isOneSentence
-      ? { ...inside, text: `${inside.text} ${outsideText(service, model)}`.trim(), worksOutside: true }
-      : inside
+    if (details.length > 0) return { ...inside, text: [inside.text, ...details].join(' ') }
+    return { ...inside, text: `${inside.text} ${outsideText(service, model)}`.trim(), worksOutside: true }
   }
   return {
-    text: `${outside.text} ${firstSentence(inside.text)}`.trim(),
+    text: `${outside.text} ${inside.text}`.trim(),
     mark: outside.mark,
     worksInside: inside.worksInside,
   }

@@ -23,7 +23,8 @@ export function upgrade(objects: readonly RehearsalObject[], from: readonly Rehe
           await Promise.all(
             tested.map(async (subject) => {
               const refusal = installer.refused.get(subject.key)
-              if (refusal) subject.report('rollout-stuck', 'The API server refuses the upgrade', asSentence(refusal))
+              if (refusal)
+                subject.report('rollout-stuck', 'The API server refuses the upgrade', asSentence(refusal), refusal)
               else if (!added.includes(subject)) await expectSettled(stage, subject, 'rollout')
               else if (!(await whileProgressing(stage, [subject], () => subject.isSettled())))
                 subject.result.notTested ??= `It never became ready: ${subject.obstacle().text}`

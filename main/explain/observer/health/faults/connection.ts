@@ -136,7 +136,7 @@ function callFault(
     since,
     cause,
     summary,
-  }: Pick<Fault, 'code' | 'since'> & { cause: Prose | Quote; summary?: string },
+  }: Pick<Fault, 'code' | 'since'> & { cause: Prose | Quote; summary?: Fault['summary'] },
 ): Fault {
   const fault = degraded(causeCode, since, cause, readLog(context, instance), summary)
   return instance.component === 'dns' ? fault : { ...fault, extent: 'stale' }

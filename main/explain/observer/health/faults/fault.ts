@@ -95,7 +95,7 @@ function causeFields(cause: Prose | Quote): Pick<Fault, 'cause' | 'quote'> {
   return { cause: cause.error ? prose`${cause.opening}: ${code(cause.error)}` : prose`${cause.opening}.`, quote: cause }
 }
 
-type Rule = (code: CauseCode, since: number, cause: Prose | Quote, next: Next, summary?: string) => Fault
+type Rule = (code: CauseCode, since: number, cause: Prose | Quote, next: Next, summary?: Fault['summary']) => Fault
 
 /** The state of an instance that has no process. */
 export const notRunning = { state: 'down', summary: 'not running', makesNoCalls: true } as const
@@ -133,7 +133,12 @@ export function idOf(instance: Instance, { id, suspects, forbiddenUser, state }:
 }
 
 /** Passes a root cause on to an instance that needs the broken one. */
-export function causedBy(instance: Instance, root: Fault, state: 'down' | 'degraded', summary: string): Fault {
+export function causedBy(
+  instance: Instance,
+  root: Fault,
+  state: 'down' | 'degraded',
+  summary: Fault['summary'],
+): Fault {
   const { component, name } = instance
   const { code, since, cause, consequence, error, quote, machine, next, suspects, checked, wanted, forbiddenUser } =
     root
@@ -160,7 +165,7 @@ export function causedBy(instance: Instance, root: Fault, state: 'down' | 'degra
 
 /** For an instance that cannot run without the broken one. */
 export const stoppedBy = (instance: Instance, root: Fault): Fault => ({
-  ...causedBy(instance, root, 'down', ''),
+  ...causedBy(instance, root, 'down', notRunning.summary),
   ...notRunning,
 })
 

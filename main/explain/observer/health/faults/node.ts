@@ -227,7 +227,8 @@ export function kubeletFault(context: HealthContext, instance: PlacedInstance): 
   const own = unitFault(context, instance)
   const runtime = faultOf(criFault(context, instance.node))
   if (!runtime || (own && !faultOf(own)?.lacksRuntime)) return own
-  const [summary, server] = ['cannot reach the runtime', runtimeInstance(instance.node)]
+  const summary = 'cannot reach the runtime' as const
+  const server = runtimeInstance(instance.node)
   const state = own ? 'down' : 'degraded'
   const fault = isOnHost(server)
     ? causedBy(server, runtime, state, summary)

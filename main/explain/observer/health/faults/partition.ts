@@ -8,7 +8,12 @@ const pingStep = (from: Machine, to: Machine): Fault['next'] =>
   step('Test the connection', { node: from.name, words: ['ping', '-c', '1', '-W', '2', to.stack.address] })
 
 /** All cuts around one machine are one fault, whichever side notices them. */
-export function partitionFault({ cluster }: HealthContext, a: Machine, b: Machine, summary: string): Fault | undefined {
+export function partitionFault(
+  { cluster }: HealthContext,
+  a: Machine,
+  b: Machine,
+  summary: Fault['summary'],
+): Fault | undefined {
   const { network } = cluster
   if (!network.isPartitioned(a.name, b.name)) return undefined
   const cutFrom = (name: string): string[] =>
