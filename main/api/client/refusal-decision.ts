@@ -4,6 +4,7 @@ import type { OwnDecision } from '../machinery/component-record.ts'
 import { proseList } from '../machinery/prose-list.ts'
 import { StatusError } from '../machinery/status-error.ts'
 import { failureIn } from '../machinery/typed-failure.ts'
+import { withArticle } from '../../text/article.ts'
 import { code, literal, prose, type Prose } from '../../text/marked-text.ts'
 
 /** What a controller does about `object` after admission refused something that it creates. Otherwise undefined. */
@@ -16,7 +17,7 @@ export function refusalDecision(object: ObjectKey, namespace: string, error: unk
   return {
     type: 'waits',
     object,
-    saw: prose`the API server refuses the new ${refusal.refused ?? 'object'} of ${kind} ${code(name)}, because ${cause}`,
+    saw: prose`the API server refuses ${withArticle(refusal.refused ?? 'object')} of ${kind} ${code(name)}, because ${cause}`,
     isCompound: true,
     action: `keeps trying to create the ${refusal.refused ?? 'object'}`,
     awaits,
@@ -29,9 +30,9 @@ function causeOf(refusal: Failures['admission'], namespace: string, message: str
   switch (refusal.reason) {
     case 'quota-exceeded': {
       const [, requested, used, limit] = /requested: (\S+), used: (\S+), limited: ([^\s\]]+)/.exec(message) ?? []
-      const figures = limit ? prose` (limit ${code(limit)}, in use ${code(used)}, needed ${code(requested)})` : ''
+      const figures = limit ? prose` (limit ${code(limit)}, used ${code(used)}, needed ${code(requested)})` : ''
       return [
-        prose`it would exceed ResourceQuota ${code(refusal.quota)}${figures}`,
+        prose`it exceeds ResourceQuota ${code(refusal.quota)}${figures}`,
         [`ResourceQuota/${namespace}/${refusal.quota}`],
       ]
     }

@@ -122,7 +122,7 @@ const cases: [name: string, script: string, expected: Expected[]][] = [
         'waits',
         'ReplicaSet/n/web',
         ['pods=0', 'pods=0', 'pods=1'],
-        { words: /limit pods=0, in use pods=0, needed pods=1/, awaits: 'ResourceQuota/n/size', ...fault },
+        { words: /limit pods=0, used pods=0, needed pods=1/, awaits: 'ResourceQuota/n/size', ...fault },
       ],
       ['waits', 'StatefulSet/n/db', ['PersistentVolumeClaim'], { awaits: 'ResourceQuota/n/size', ...fault }],
       [

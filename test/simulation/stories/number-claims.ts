@@ -42,22 +42,30 @@ export function judgeNumberOrder({ board }: Story, check: Check): void {
   }
 }
 
-/** Checks that each number stands on an object that its chapter's first sentence names, if that names a drawn one. */
+/**
+ * Checks that each number stands on an object that its chapter's first sentence names, if that names a drawn one.
+ * Otherwise a failed chapter's whole text counts, since a later sentence may tell the failure.
+ */
 export function judgeNumberRows({ board, chapters }: Story, check: Check): void {
   if (!board) return
-  for (const { number, row: key } of board.marks) {
+  for (const { number, row: key, failed } of board.marks) {
     const { sentence, steps } = chapters[number - 1]!
     const [opening = ''] = sentence.split(/(?<=\.) (?=[A-Z\d])/)
     const about = steps.flatMap((step) => step.about)
-    const named = board.rows.filter(
-      (row) =>
-        namesByAge(opening, row) ||
-        namesByLabel(opening, row) ||
-        objectsIn(row).some((object) => names(opening, object, about)),
-    )
+    const rowsIn = (text: string): BoardRow[] =>
+      board.rows.filter(
+        (row) =>
+          namesByAge(text, row) ||
+          namesByLabel(text, row) ||
+          objectsIn(row).some((object) => names(text, object, about)),
+      )
+    // A container has no row, and stands for its pod.
+    const isToldLater = failed && rowsIn(opening).length === 0 && !opening.startsWith('Container ')
+    const claim = isToldLater ? sentence : opening
+    const named = rowsIn(claim)
     const own = board.rows.find((row) => row.key === key)!
     // An actor's row, or a row of calls, has no object that a sentence could name.
     if (named.length > 0 && objectsIn(own).length > 0)
-      check(opening, named.includes(own), `its number ${number} stands on ${own.labels[0]}`)
+      check(claim, named.includes(own), `its number ${number} stands on ${own.labels[0]}`)
   }
 }

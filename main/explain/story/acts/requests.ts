@@ -3,6 +3,7 @@ import type { Pod } from '../../../api/generated/types.ts'
 import { builtInKinds } from '../../../api/kinds/registry.ts'
 import { shortText } from '../../../kernel/short-text.ts'
 import type { WriteFacts } from '../../observer/history/write-facts.ts'
+import { withArticle } from '../../../text/article.ts'
 import { code, joined, lengthOf, literal, prose, type Prose } from '../../../text/marked-text.ts'
 import { counted } from '../../../text/number.ts'
 import { revisionOf, type ActOf, type RequestAnswer, type StoryEvent } from './event.ts'
@@ -66,7 +67,7 @@ function targetText({ verb, target }: ActOf<'requested'>): Prose {
   }
   if (name) return prose`${shortKind(kind)} ${code(name)}`
   if (verb !== 'create') return `the ${plural(shortKind(kind))}`
-  return `${/^[AEIO]/.test(kind) ? 'an' : 'a'} ${kind}`
+  return withArticle(kind)
 }
 
 /** Says what the request did, whichever HTTP verb the client used for it. */

@@ -1,7 +1,9 @@
 /** The words for components' writes. */
 import { machineOf } from '../../../../preload/contract/process-id.ts'
 import { updateText } from '../../objects/change-words.ts'
+import { shortKind } from '../../objects/short-kind.ts'
 import { code, prose, type Prose } from '../../../text/marked-text.ts'
+import { counted } from '../../../text/number.ts'
 import { isFinalized, isUsers, type ActOf, type StoryEvent } from './event.ts'
 import {
   listedNames,
@@ -105,11 +107,22 @@ export function updatedWords(group: Group): Words {
 }
 
 export function ownerWords(group: Group<ActOf<'adopted' | 'released'>>): Words {
-  const { type } = group.shown.act
-  const owners = objectsText(group.events.map(({ act }) => act.owner))
-  return writeWords(group, type, (objects) =>
-    type === 'adopted' ? prose`makes ${owners} the owner of ${objects}` : prose`releases ${objects} from ${owners}`,
-  )
+  const { events, shown, count } = group
+  const { type } = shown.act
+  const does = (objects: Prose, own: typeof events): Prose => {
+    const owners = objectsText(own.map(({ act }) => act.owner))
+    return type === 'adopted'
+      ? prose`makes ${owners} the owner of ${objects}`
+      : prose`releases ${objects} from ${owners}`
+  }
+  if (count === 1 || events.every(({ act }) => act.owner === shown.act.owner))
+    return writeWords(group, type, (objects) => does(objects, events))
+  // A list of owners beside a count of objects would read as if each owned them all.
+  const { kind, object } = shown.write!
+  const others = counted(count - 1, `more ${shortKind(kind)}`)
+  const action = does(objectsText([object]), [shown])
+  const words = writeWords(group, type, () => prose`${action}, and does the same for ${others}`)
+  return { ...words, forms: [...words.forms!, deedSentence(shown.actor, { action })] }
 }
 
 export function statusWords(group: Group<ActOf<'status'>>): Words {

@@ -30,7 +30,9 @@ export interface Placing {
 export function headOf({ parts }: Section, told: readonly StoryEvent[], isFailed: boolean): StoryEvent {
   const all = parts.flatMap(mainEvents)
   const failures = isFailed ? told.filter(({ failed }) => failed) : []
-  const named = [...failures, ...told, ...all].find((event) => !isHelmRecord(event)) ?? all[0] ?? parts[0]!.events[0]!
+  // Helm stores its record beside the work that a chapter tells. A decision about the release is that work.
+  const isSubject = (event: StoryEvent): boolean => !isHelmRecord(event) || event.act.type === 'decided'
+  const named = [...failures, ...told, ...all].find(isSubject) ?? all[0] ?? parts[0]!.events[0]!
   return all.find((event) => keyOfPlace(placeOf(event)) === keyOfPlace(placeOf(named))) ?? named
 }
 

@@ -24,6 +24,10 @@ test('a pod under its owner is known by the end of its name', () => {
   expect(objectLabels('Pod/default/web-5d4f7c9b8-abcde', undefined)[0]).toBe('Pod web-5d4f7c9b8-abcde')
 })
 
+test('a static pod keeps the start of its name', () => {
+  expect(objectLabels('Pod/kube-system/kube-scheduler-controlplane', undefined, true)).toContain('Pod kube-scheduler…')
+})
+
 test('a workload keeps the start of its name', () => {
   expect(objectLabels('Deployment/default/nginx-deployment', undefined)).toContain('Deployment nginx-dep…')
 })

@@ -20,11 +20,15 @@ export function foldedLabels({ members, isRemainder }: Pick<RowGroup, 'members' 
   return [`${count} ${plural(shortKind(kind!))}`, `${count} objects`]
 }
 
-/** Names one object. A pod or an owned object is known by the end of its name, and any other by the start. */
-export function objectLabels(key: ObjectKey, owner: ObjectKey | undefined): Texts {
+/**
+ * Names one object. A pod or an owned object is known by the end of its name, and any other by the start. So is a static
+ * pod, whose name ends in its node's.
+ */
+export function objectLabels(key: ObjectKey, owner: ObjectKey | undefined, isStaticPod = false): Texts {
   const kind = capitalized(shortKind(kindOfKey(key)))
   const name = nameOfKey(key)
-  const cut = (kept: number): string => (owner || kind === 'Pod' ? `…${name.slice(-kept)}` : `${name.slice(0, kept)}…`)
+  const isKnownByEnd = !isStaticPod && (owner !== undefined || kind === 'Pod')
+  const cut = (kept: number): string => (isKnownByEnd ? `…${name.slice(-kept)}` : `${name.slice(0, kept)}…`)
   const repeatsOwner = owner !== undefined && name.startsWith(`${nameOfKey(owner)}-`) && name.length > shortNameMax
   const longest = repeatsOwner ? `…${name.slice(name.lastIndexOf('-'))}` : name
   const forms = [longest, ...[14, 9, 5].filter((kept) => kept < name.length).map(cut)]

@@ -2,6 +2,7 @@
 import type { BoardRow, BoardState, Texts } from '../../../../preload/contract/storyboard.ts'
 import type { ObjectKey } from '../../../../preload/contract/topics/object-key.ts'
 import { kindOfKey } from '../../../api/machinery/component-record.ts'
+import { isMirrorPod } from '../../../api/machinery/pod.ts'
 import { briefOf } from '../../objects/kinds.ts'
 import type { ApiObject } from '../../objects/object.ts'
 import { objectChanges } from './object-changes.ts'
@@ -96,7 +97,8 @@ function labelsOf(group: RowGroup, { candidates, versions }: DrawnObjects): Text
   const siblings = [...versions.keys()].filter((other) => other !== key && candidates.get(other)!.owner === owner)
   const isOneOfTwo = owner !== undefined && siblings.length === 1
   const byAge = isOneOfTwo ? replicaSetLabels(versions.get(key)!, versions.get(siblings[0]!)!) : undefined
-  return byAge ?? objectLabels(key, owner)
+  const isStaticPod = versions.get(key)?.some(({ object }) => object && isMirrorPod(object))
+  return byAge ?? objectLabels(key, owner, isStaticPod)
 }
 
 function rowKeyOf({ members, owner }: RowGroup): string {
