@@ -1,10 +1,10 @@
 import type { Failures } from '../../../preload/contract/object-failure.ts'
 import type { ObjectKey } from '../../../preload/contract/topics/records.ts'
+import { withArticle } from '../machinery/article.ts'
 import type { OwnDecision } from '../machinery/component-record.ts'
 import { proseList } from '../machinery/prose-list.ts'
 import { StatusError } from '../machinery/status-error.ts'
 import { failureIn } from '../machinery/typed-failure.ts'
-import { withArticle } from '../../text/article.ts'
 import { code, literal, prose, type Prose } from '../../text/marked-text.ts'
 
 /** What a controller does about `object` after admission refused something that it creates. Otherwise undefined. */
