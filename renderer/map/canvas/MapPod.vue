@@ -22,6 +22,7 @@ import { isReady } from './past-counts.ts'
 import { podColour } from './pod-colour.ts'
 import { characterWidth, cutName } from './pod-layout.ts'
 import RestartCount from './RestartCount.vue'
+import { awaitsRestart } from './awaits-restart.ts'
 import type { PodRevision } from './revisions.ts'
 import './pod.css'
 import { vDraws } from '../../shared/design/v-draws.ts'
@@ -52,11 +53,7 @@ const navigation = useNavigation()
 const player = usePlayer()
 
 const name = computed(() => props.pod.metadata.name)
-/** The story marks a container's exit as trouble, whatever its code, if the container should have kept running. */
-const hasExited = computed(() => {
-  const steps = player.inner ? [player.inner] : (player.chapter?.steps ?? [])
-  return player.step?.failed && steps.some(({ type, about }) => type === 'exited' && about.includes(key.value))
-})
+const hasExited = computed(() => awaitsRestart(key.value, player.walked, player.index, player.inner))
 const health = computed(() => {
   const own = cluster.health(props.pod)
   if (props.quiet && hasExited.value && own.mark !== 'terminating') return { ...own, mark: 'failed' as const }

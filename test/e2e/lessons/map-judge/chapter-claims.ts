@@ -153,8 +153,13 @@ function claimsOfSentence(chapter: Chapter): Claim[] {
     }),
   )
   each(
-    /(?<kind>ReplicaSet) `(?<name>[^`]+)` wants \d+ pods? but has (?:only )?(?<had>\w+), [^.]*creates (?<made>\d*)/g,
-    (object, { had, made }) => ({ type: 'pods', object, count: figure(had!) + Number(made || 1) }),
+    /(?<kind>ReplicaSet) `(?<name>[^`]+)` wants (?<wanted>\d+) pods? but has (?:only )?(?<had>\w+), [^.]*creates (?<made>\d*)/g,
+    // Several reconciles each saw a count of their own, so "fewer" claims that the new pods make up the wanted number.
+    (object, { wanted, had, made }) => ({
+      type: 'pods',
+      object,
+      count: had === 'fewer' ? Number(wanted) : figure(had!) + Number(made || 1),
+    }),
   )
   each(
     /Service `(?<name>[^`]+)`[^`]*?(?:leaves|has) (?<count>\w+) (?:ready|usable) endpoint/g,
