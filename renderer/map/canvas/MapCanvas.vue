@@ -194,7 +194,8 @@ const wires = computed(() =>
     (machine) => podsByNode.value.has(machine),
   ),
 )
-const isNumbered = computed(() => props.path !== undefined || lesson.litParts.includes('paths'))
+/** A story's arrows follow the messages, whereas a number stands for who opens a connection. */
+const isNumbered = computed(() => !props.step && (props.path !== undefined || lesson.litParts.includes('paths')))
 const isOnWire = ({ points }: Route): boolean =>
   wires.value.some(({ route }) => route.points[0] === points[0] || route.points[0] === points.at(-1))
 
@@ -371,7 +372,7 @@ function keydown(event: KeyboardEvent): void {
           @point="pointedService = $event"
         />
         <OtherServices v-if="layout.otherServices" :services="otherServices" :style="place(layout.otherServices)" />
-        <PathNumbers v-if="isNumbered" :wires="wires" :layout="layout" :chosen="path" :is-step="!!step" />
+        <PathNumbers v-if="isNumbered" :wires="wires" :layout="layout" :chosen="path" />
         <WireFailure v-for="wire in wires.filter(({ failing }) => failing)" :key="wire.key" :wire="wire" />
       </div>
     </div>

@@ -8,7 +8,7 @@ import { pathText } from './route.ts'
 import type { Wire } from './wiring.ts'
 
 /** The paths together, each with its number and an arrow from the caller. */
-const props = defineProps<{ wires: readonly Wire[]; layout: MapLayout; chosen: PathId | undefined; isStep: boolean }>()
+const props = defineProps<{ wires: readonly Wire[]; layout: MapLayout; chosen: PathId | undefined }>()
 const navigation = useNavigation()
 const places = computed(() => pathPlaces(props.wires, props.layout))
 </script>
@@ -21,7 +21,7 @@ const places = computed(() => pathPlaces(props.wires, props.layout))
     <path
       v-for="{ id, route } in places"
       :key="id"
-      :class="{ other: chosen && id !== chosen, faint: isStep }"
+      :class="{ other: chosen && id !== chosen }"
       :d="pathText(route)"
       marker-end="url(#path-arrow)"
     />
@@ -57,11 +57,6 @@ path {
 }
 .other {
   opacity: 0.45;
-}
-/* A story's step draws its own arrows. */
-.faint {
-  stroke: var(--wire);
-  marker-end: none;
 }
 polygon {
   fill: var(--accent);

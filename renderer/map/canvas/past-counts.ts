@@ -17,11 +17,14 @@ function owns({ kind, metadata: { name, namespace } }: ApiObject, { metadata }: 
   return metadata.namespace === namespace && isOwned === true
 }
 
+export const readyCount = (workload: ApiObject, pods: readonly ApiObject[]): number =>
+  pods.filter((pod) => owns(workload, pod) && isReady(pod)).length
+
 /** Counts a workload's ready pods. Undefined if its status has the same count, or has none. */
 export function differingReadyCount(workload: ApiObject, pods: readonly ApiObject[]): number | undefined {
   if (!['Deployment', 'StatefulSet', 'DaemonSet'].includes(workload.kind)) return undefined
   const { readyReplicas, numberReady } = (workload.status ?? {}) as Record<string, number | undefined>
-  const count = pods.filter((pod) => owns(workload, pod) && isReady(pod)).length
+  const count = readyCount(workload, pods)
   return count === (readyReplicas ?? numberReady ?? 0) ? undefined : count
 }
 

@@ -158,7 +158,7 @@ watch(
     </MapCanvas>
     <template v-if="shown === 'cluster'" #bar>
       <AssemblyTrack v-if="components.assembly?.byHand" />
-      <WorkloadStrip :drawn="canvas?.drawnServices" @point="pointed = $event" />
+      <WorkloadStrip :drawn="canvas?.drawnServices" :steps="step ? stepsShown : []" @point="pointed = $event" />
     </template>
     <template #side>
       <StoryPanel v-if="side === 'Story'" :root-id="Number(argument) || 0" />

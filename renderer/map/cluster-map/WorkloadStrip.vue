@@ -18,14 +18,16 @@ import ScrollRow from '../../shared/design/ScrollRow.vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { isSystem, selects, summaryOf } from '../../../main/explain/objects/workloads.ts'
-import { behindText, differingReadyCount, followsPods, inPastOnly } from '../canvas/past-counts.ts'
+import { behindText, differingReadyCount, followsPods, inPastOnly, readyCount } from '../canvas/past-counts.ts'
 import { podColour } from '../canvas/pod-colour.ts'
 import { isOffered } from '../../shared/bridge/availability.ts'
 import { chapterAt } from '../../shared/bridge/past.ts'
 import { vDraws } from '../../shared/design/v-draws.ts'
+import type { StoryStep } from '../../../preload/contract/story.ts'
+import { besideOwners, useUnfolded } from './folded-workloads.ts'
 
 /** The user's workloads, and the Services that the map has no room to draw. Hovering over one highlights its pods. */
-const props = defineProps<{ drawn: ReadonlySet<ApiObject> | undefined }>()
+const props = defineProps<{ drawn: ReadonlySet<ApiObject> | undefined; steps: readonly StoryStep[] }>()
 const emit = defineEmits<{ point: [owner: ApiObject | undefined] }>()
 const cluster = useCluster()
 const commands = useAppCommands()
@@ -53,6 +55,7 @@ const split = computed(() => {
     others: workloads.value.filter((item) => !kept.has(item)),
   }
 })
+const unfolded = useUnfolded(() => props.steps)
 const userPods = computed(() => cluster.pods.filter((pod) => !isSystem(pod)))
 const empty = computed(
   () => all.value.length + userPods.value.length === 0 && collections.every(({ state }) => state.value === 'live'),
@@ -65,12 +68,18 @@ interface Entry extends Health {
 }
 
 function entryOf(item: ApiObject): Entry {
+  if (unfolded.value.includes(item)) return countedEntry(item, readyCount(item, userPods.value))
   const own = { ...cluster.health(item), item, count: summaryOf(item) }
   const ready = inPastOnly(() => differingReadyCount(item, userPods.value))
   if (ready === undefined) return own
   const isChapter = chapterAt.value !== undefined && !player.inner
   if (!isChapter || !followsPods(item, player.steps)) return { ...own, mark: 'pending', isBehind: true }
-  const count = own.count.replace(/^\d+/, String(ready))
+  return countedEntry(item, ready)
+}
+
+/** Shows the count of the pods in place of the workload's status. */
+function countedEntry(item: ApiObject, ready: number): Entry {
+  const count = summaryOf(item).replace(/^\d+/, String(ready))
   return {
     item,
     count,
@@ -78,7 +87,7 @@ function entryOf(item: ApiObject): Entry {
     sentence: `${count} pods are ready`,
   }
 }
-const entries = computed(() => split.value.shown.map(entryOf))
+const entries = computed(() => besideOwners(split.value.shown, unfolded.value).map(entryOf))
 
 /** The strip is the legend of the pods' colours. */
 function swatchOf(item: ApiObject): string | undefined {
@@ -101,6 +110,7 @@ function swatchOf(item: ApiObject): string | undefined {
       :key="item.metadata.uid"
       v-draws="item"
       class="button"
+      :class="{ unfolded: unfolded.includes(item) }"
       :style="{ boxShadow: swatchOf(item) }"
       :title="`${item.metadata.namespace}/${item.metadata.name}: ${sentence}`"
       @click="navigation.selectObject(referenceTo(item))"
@@ -132,6 +142,10 @@ function swatchOf(item: ApiObject): string | undefined {
 }
 .strip .button {
   border-color: transparent;
+}
+.strip .unfolded {
+  border-color: var(--accent);
+  outline: 1px solid var(--accent);
 }
 .strip .name {
   max-width: 260px;

@@ -45,7 +45,7 @@ const placed = (step: StoryStep): Claim[] =>
     nodes: [pod.spec?.nodeName ?? ''],
   }))
 const replicas = (step: StoryStep): Claim[] =>
-  ['Deployment', 'StatefulSet'].flatMap((kind) =>
+  ['Deployment', 'ReplicaSet', 'StatefulSet'].flatMap((kind) =>
     written<Deployment>(step, kind).map((workload): Claim => ({
       type: 'replicas',
       object: keyOf(kind, workload),
@@ -145,7 +145,7 @@ function claimsOfSentence(chapter: Chapter): Claim[] {
     }
   }
   each(
-    /(?<kind>Deployment|StatefulSet) `(?<name>[^`]+)` (?:wants|from \d+ to) (?<count>\d+)/g,
+    /(?<kind>Deployment|ReplicaSet|StatefulSet) `(?<name>[^`]+)` (?:wants|from \d+ to) (?<count>\d+)/g,
     (object, { count }) => ({
       type: 'replicas',
       object,
@@ -188,7 +188,9 @@ const isRefused = ({ steps }: Chapter): boolean => steps.some(({ type }) => type
 
 function namedObjects(chapter: Chapter): Claim[] {
   if (isRefused(chapter)) return []
-  const names = chapter.sentence.matchAll(/\b(Pod|Service|Deployment|StatefulSet|DaemonSet|Job|Node) `([^`]+)`/g)
+  const names = chapter.sentence.matchAll(
+    /\b(Pod|Service|Deployment|ReplicaSet|StatefulSet|DaemonSet|Job|Node) `([^`]+)`/g,
+  )
   return [...names].flatMap(([, kind, name]): Claim | [] => {
     const object = objectNamed(chapter, kind!, name!)
     return object ? { type: 'there', object } : []

@@ -17,7 +17,7 @@ export interface Verdict {
 
 export const emptyVerdict = (): Verdict => ({ chapters: 0, compared: {}, undrawn: {}, misses: [] })
 
-const ownerKinds = ['Service', 'Deployment', 'StatefulSet', 'DaemonSet', 'Job']
+const ownerKinds = ['Service', 'Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'Job']
 const marksOf: Readonly<Record<PodState, readonly string[]>> = {
   pending: ['pending'],
   ready: ['running'],
@@ -62,7 +62,9 @@ function isDrawn(map: DrawnMap, object: string): boolean {
 
 function readyPodsDiffer(map: DrawnMap, pod: string): string | undefined {
   const { namespace, name } = partsOf(pod)
-  const owner = map.owners.findLast((each) => !/Service|Job/.test(each.kind) && name.startsWith(`${each.name}-`))
+  const owner = map.owners.findLast(
+    (each) => !/Service|Job|ReplicaSet/.test(each.kind) && name.startsWith(`${each.name}-`),
+  )
   if (!owner) return undefined
   const { length } = podsOf(map, namespace, owner.name).filter(({ mark }) => mark === 'running')
   return Number.parseInt(owner.text) === length ? undefined : `${owner.name} ${owner.text} beside ${length} ready pods`
