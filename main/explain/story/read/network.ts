@@ -17,7 +17,14 @@ const hop = (from: string, to: string, label: string): Hop => ({ from, to, label
 
 /** Each node's changes to its Service rules. */
 export function readRules(records: readonly StoredRecord<'rule-change'>[], selection: Selection): Observation[] {
-  const hopsOf = watchHops(selection, 'EndpointSlice')
+  const watched = watchHops(selection, 'EndpointSlice')
+  const server = selection.records.find(({ request }) => request)?.process
+  // Without a change of endpoints, kube-proxy has just started or a Service has changed.
+  const hopsOf = (record: StoredRecord): Hop[] => {
+    const hops = watched(record)
+    if (hops.length > 0 || server === undefined) return hops
+    return [{ from: server, to: record.process, kind: 'watch', label: 'watch Service' }]
+  }
   return records.map((record) => {
     const change = factsOf(record)
     const before = change.endpoints - change.added.length + change.removed.length
