@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, useTemplateRef, watch } from 'vue'
 import type { Health } from '../../../main/api/kinds/kind.ts'
 import ShortName from '../../dashboards/picture/ShortName.vue'
 import { usePath } from '../../shared/api/collection.ts'
@@ -24,7 +24,7 @@ import { isOffered } from '../../shared/bridge/availability.ts'
 import { chapterAt } from '../../shared/bridge/past.ts'
 import { vDraws } from '../../shared/design/v-draws.ts'
 import type { StoryStep } from '../../../preload/contract/story.ts'
-import { besideOwners, useUnfolded } from './folded-workloads.ts'
+import { besideOwners, isTold, useUnfolded } from './folded-workloads.ts'
 
 /** The user's workloads, and the Services that the map has no room to draw. Hovering over one highlights its pods. */
 const props = defineProps<{ drawn: ReadonlySet<ApiObject> | undefined; steps: readonly StoryStep[] }>()
@@ -46,10 +46,12 @@ const collections = [
 ].map((path) => usePath(() => path))
 const all = computed(() => collections.flatMap(({ items }) => items.value.filter((item) => !isSystem(item))))
 const workloads = computed(() => all.value.filter((item) => !props.drawn?.has(item)))
-/** A broken workload is not among those that are only counted. */
+/** A workload that is broken, or that the story is about, is not among those that are only counted. */
 const split = computed(() => {
-  const isFine = (item: ApiObject): number => Number(cluster.health(item).mark !== 'failed')
-  const kept = new Set(workloads.value.toSorted((a, b) => isFine(a) - isFine(b)).slice(0, shownMax))
+  const steps = props.steps.length > 0 ? player.steps : []
+  const first = workloads.value.filter((item) => isTold(item, steps))
+  const broken = workloads.value.filter((item) => cluster.health(item).mark === 'failed')
+  const kept = new Set([...new Set([...first, ...broken, ...workloads.value])].slice(0, shownMax))
   return {
     shown: workloads.value.filter((item) => kept.has(item)),
     others: workloads.value.filter((item) => !kept.has(item)),
@@ -89,6 +91,22 @@ function countedEntry(item: ApiObject, ready: number): Entry {
 }
 const entries = computed(() => besideOwners(split.value.shown, unfolded.value).map(entryOf))
 
+const row = useTemplateRef('row')
+/** The chapter's own workload, or else the story's. */
+const told = computed(() => {
+  if (props.steps.length === 0) return undefined
+  const find = (steps: readonly StoryStep[]): Entry | undefined => entries.value.find(({ item }) => isTold(item, steps))
+  return (find(props.steps) ?? find(player.steps))?.item.metadata.uid
+})
+watch(
+  [told, row],
+  () => {
+    const chip = (row.value?.$el as Element | undefined)?.querySelector('[data-told]')
+    if (chip) row.value!.reveal(chip)
+  },
+  { flush: 'post' },
+)
+
 /** The strip is the legend of the pods' colours. */
 function swatchOf(item: ApiObject): string | undefined {
   const pod = item.kind === 'Service' ? undefined : userPods.value.find((each) => selects(item, each))
@@ -97,7 +115,7 @@ function swatchOf(item: ApiObject): string | undefined {
 </script>
 
 <template>
-  <ScrollRow class="strip" role="group" aria-label="Your workloads">
+  <ScrollRow ref="row" class="strip" role="group" aria-label="Your workloads">
     <template v-if="empty && !lesson.isPractising && isOffered('terminal.open') && !components.assembly?.byHand">
       <span class="second">Start a workload:</span>
       <CommandHint command="kubectl create deployment web --image=nginx --replicas=3" />
@@ -110,6 +128,7 @@ function swatchOf(item: ApiObject): string | undefined {
       :key="item.metadata.uid"
       v-draws="item"
       class="button"
+      :data-told="item.metadata.uid === told || undefined"
       :class="{ unfolded: unfolded.includes(item) }"
       :style="{ boxShadow: swatchOf(item) }"
       :title="`${item.metadata.namespace}/${item.metadata.name}: ${sentence}`"

@@ -6,13 +6,15 @@ import { isSystem } from '../../../main/explain/objects/workloads.ts'
 import type { StoryStep } from '../../../preload/contract/story.ts'
 import { usePath } from '../../shared/api/collection.ts'
 
+export function isTold(item: ApiObject, steps: readonly StoryStep[]): boolean {
+  const key = objectKey(item.kind, nameKey(item))
+  return steps.some(({ about }) => about.includes(key))
+}
+
 /** The folded workloads that these steps are about, as of the instant shown. */
 export function useUnfolded(steps: () => readonly StoryStep[]): ComputedRef<ApiObject[]> {
   const { items } = usePath(() => (steps().length > 0 ? '/apis/apps/v1/replicasets' : undefined))
-  return computed(() => {
-    const told = new Set(steps().flatMap(({ about }) => about))
-    return items.value.filter((item) => !isSystem(item) && told.has(objectKey(item.kind, nameKey(item))))
-  })
+  return computed(() => items.value.filter((item) => !isSystem(item) && isTold(item, steps())))
 }
 
 /** Puts each unfolded workload after its owner, or last if that is not shown. */

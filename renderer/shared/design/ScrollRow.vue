@@ -22,6 +22,14 @@ function scroll(direction: -1 | 1): void {
   viewport.value?.scrollBy({ left: direction * viewport.value.clientWidth * 0.7 })
 }
 
+/** Scrolls an item to the middle, unless it is wholly in sight. `scrollIntoView` would move the row's ancestors too. */
+function reveal(item: Element): void {
+  const [box, view] = [item.getBoundingClientRect(), viewport.value!.getBoundingClientRect()]
+  if (box.left < view.left || box.right > view.right)
+    viewport.value!.scrollBy({ left: (box.left + box.right - view.left - view.right) / 2 })
+}
+
+defineExpose({ reveal })
 onResize(() => [frame.value, content.value], measure)
 </script>
 
