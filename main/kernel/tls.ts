@@ -137,7 +137,13 @@ export const isClientHello = (body: unknown): body is ClientHello => isOf<Client
 export const isServerHello = (body: unknown): body is ServerHello => isOf<ServerHello>(body, 'server-hello')
 export const isTlsAlert = (body: unknown): body is TlsAlert => isOf<TlsAlert>(body, 'tls-alert')
 
-const message = (label: string, body: unknown): Message => ({ kind: 'traffic', label, bytes: 0, body })
+const message = (label: string, body: unknown): Message => ({
+  kind: 'traffic',
+  label,
+  bytes: 0,
+  body,
+  isHandshake: true,
+})
 
 /** Runs the client's side of the handshake. Resolves when the connection is ready for application data. */
 export function clientHandshake(connection: Connection, client: TlsClient): Promise<ServerHello> {

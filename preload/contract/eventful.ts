@@ -9,9 +9,9 @@ const afterOwnWorkMs = 300
 const storesNothing = /reviews$|^\d{3}$/
 
 /** Whether a message shows real activity, unlike heartbeats, probes and their responses. */
-export function isEventful({ user, kind, label }: MessageFlow): boolean {
+export function isEventful({ user, kind, label, isHandshake }: MessageFlow): boolean {
   if (user || kind === 'event') return true
-  return kind === 'write' ? !storesNothing.test(label) : kind === 'traffic' && !label.startsWith('TLS')
+  return kind === 'write' ? !storesNothing.test(label) : kind === 'traffic' && !isHandshake
 }
 
 /** How long every message is shown after an eventful one. */

@@ -39,6 +39,12 @@ export interface CheckLine {
   readonly observed?: string
   /** What the check itself found, as the window shows it. It quotes no tool's error. */
   readonly marked?: Prose
+  /** Set if the check wanted a value: `found` without that value, and the value. */
+  readonly mismatch?: { readonly feedback: string; readonly expected: string }
+  /** All that it found is a tool's error that has no plain words. */
+  readonly isToolError?: true
+  /** It is about a file whose latest text the API server has not seen. */
+  readonly isUnapplied?: true
 }
 
 export interface CheckResult {

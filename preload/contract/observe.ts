@@ -42,6 +42,8 @@ export interface MessageFlow {
    * A short description, such as `POST /api/v1/namespaces/default/pods`. An aggregate has its first message's label.
    */
   readonly label: string
+  /** It belongs to a TLS handshake. */
+  readonly isHandshake?: true | undefined
   readonly count: number
   readonly bytes: number
   /** When the first message was sent. */

@@ -1,5 +1,6 @@
 /** All that one component did for a command or an object. */
 
+import type { WriteGroup } from './dashboards.ts'
 import type { RecordKind } from './topics/records.ts'
 
 /** Names a record of the history. */
@@ -14,6 +15,8 @@ export interface WorkItem {
   readonly label: string
   /** Where it was done, or by whom: `on worker-1`. */
   readonly note?: string | undefined
+  /** Set for one write of a reconcile. `object` is a key. */
+  readonly write?: { readonly action: WriteGroup['action']; readonly object: string } | undefined
   /** The record that the picture shows for it. */
   readonly pick: RecordPick
   readonly time: number

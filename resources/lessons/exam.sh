@@ -51,10 +51,10 @@ probe_tests() {
   succeeds "$subject" run_command "$2" "$3" "$command" . "${@:6}" || return
   ! run_command "$2" "$3" "$command" 'if test("\\b'"$4"'\\b") then gsub("\\b'"$4"'\\b"; "1")
       elif '"$4"' == 80 and ('"$command"' | join(" ") | test("\\b80\\b") | not) then gsub("localhost|127\\.0\\.0\\.1"; "localhost:1") else . end' "${@:6}" ||
-    found "$subject also passes if nothing listens on port $4; expected it to fail then" || return
+    _misbehaved "$subject also passes if nothing listens on port $4" 'it to fail then' || return
   [[ $5 == /?* && $5 != *' '* ]] || return 0
   ! run_command "$2" "$3" "$command" 'gsub("'"$5"'\\b"; "/absent")' "${@:6}" ||
-    found "$subject also passes if the request for $5 fails; expected it to fail then"
+    _misbehaved "$subject also passes if the request for $5 fails" 'it to fail then'
 }
 
 # Real connections show that the asked-for traffic flows. They cannot try every port, or a pod that is added later, so
@@ -91,22 +91,22 @@ _traffic=$_selectors'
     def pairs: [$targets | words | peer] as $all | ($sources | words | peer) as $source | $all[]
       | select(.text != $source.text) | [$source, .];'
 
-# _traffic_fault FILTER SOURCES TARGETS RULES
+# _traffic_fault FILTER SOURCES TARGETS RULES EXPECTED
 _traffic_fault() {
   local fault
   [ -n "${_policies-}" ] || _policies=$(kubectl get networkpolicies,namespaces -A -o json --request-timeout=3s) ||
     _note _unreadable networkpolicies -A || return
   fault=$(jq -r --arg sources "$2" --arg targets "$3" --arg rules "$4" "$_traffic first($1)" <<< "$_policies") ||
-    fault='The NetworkPolicies cannot be evaluated'
-  [ -z "$fault" ] || found "$fault"
+    found 'The NetworkPolicies cannot be evaluated' || return
+  [ -z "$fault" ] || _misbehaved "$fault" "$5"
 }
 
 # allows_traffic 'SOURCE...' 'TARGET...' PORT...: each source may connect to each target on each port.
 allows_traffic() {
   _traffic_fault 'pairs as [$source, $target] | [open($source; $target)] as $open | $rules | words | span as $span
     | select(any($open[]; covers($span)) | not)
-    | "The policies keep \($source.shown) from \($span[0]) port \($span[1]) of \($target.shown); expected them to allow it"' \
-    "$1" "$2" "${*:3}"
+    | "The policies keep \($source.shown) from \($span[0]) port \($span[1]) of \($target.shown)"' \
+    "$1" "$2" "${*:3}" 'them to allow it'
 }
 
 # only_traffic 'SOURCE...' 'TARGET...' ['SOURCE TARGET PORT[-PORT]'...]: no source may connect to a target, except as
@@ -118,6 +118,6 @@ only_traffic() {
     | select(any($allowed[]; covers($open)) | not)
     | (first($open[1, 2] | select(. as $port | any($allowed[]; covers([$open[0], $port, $port])) | not)) // $open[1] + 1) as $port
     | "The policies let \($source.shown) connect to \(if $open[1:] == [1, 65535] then "every \($open[0]) port"
-      else "\($open[0]) port \($port)" end) of \($target.shown); expected them to block that"' \
-    "$1" "$2" "$(printf '%s;' "${@:3}")"
+      else "\($open[0]) port \($port)" end) of \($target.shown)"' \
+    "$1" "$2" "$(printf '%s;' "${@:3}")" 'them to block that'
 }

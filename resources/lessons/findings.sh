@@ -2,9 +2,10 @@
 # function prints what is there, and leaves the cause to the diagnosis. Only those for exams add what was expected, which
 # would give a repair away. Nothing here changes the cluster. Backticks mark names, which the window shows as code.
 
-# _explain COMMAND...: prints the " # found: …" part of the failed command's line.
+# _explain COMMAND...: prints the " # found: …" part of the failed command's line, and the fields that follow it.
 _explain() {
-  local note errors output sentence
+  local note errors output sentence fields expected='' fields_file=$_notes.fields
+  : > "$fields_file"
   note=$(< "$_notes.note") errors=$(< "$_notes.errors") output=$(< "$_notes.output")
   _notes=''
   [ -z "${ORRERY_PICTURES-}" ] || eval "_mark_failure $note"
@@ -13,10 +14,32 @@ _explain() {
   else sentence=$(_failed "$@"); fi
   sentence=${sentence//[$'\n\r']/ }
   sentence=${sentence//' # '/' '}
-  [ -n "${_show_expected-}" ] || sentence=${sentence/; expected /. The check expects }
-  [[ -z $sentence || $sentence == *[.?!] ]] || sentence+=.
-  [ -z "$sentence" ] || printf ' # found: %s' "${sentence:0:2000}"
-  [[ -z $sentence || -z ${ORRERY_DIAGNOSE-} ]] || _api_problem >/dev/null || eval "_about $note"
+  sentence=${sentence:0:2000}
+  # A check's author writes what was expected after this separator, and so do the helpers.
+  if [[ $sentence == *'; expected '* ]]; then
+    expected=${sentence#*'; expected '} sentence=${sentence%%'; expected '*}
+    _tell expected "${expected%.}"
+    [ -z "${_show_expected-}" ] || _tell style review
+  elif [[ -n $sentence && $sentence != *[.?!] ]]; then sentence+=.; fi
+  # yq could not parse a file that the check read.
+  [[ -z $sentence || $errors != *"bad file '"* ]] || _tell file unapplied
+  fields=$(< "$fields_file")
+  [ -n "$sentence$fields" ] || return 0
+  printf ' # found: %s%s' "$sentence" "$fields"
+  [ -z "${ORRERY_DIAGNOSE-}" ] || _api_problem >/dev/null || eval "_about $note"
+}
+
+# _tell NAME VALUE: adds a field to the line. check-report.ts lists them. It uses a file, because callers are subshells.
+_tell() {
+  local value=${2:0:2000}
+  value=${value//[$'\n\r']/ }
+  printf ' # %s: %s' "$1" "${value//' # '/' '}" >> "$fields_file"
+}
+
+# _expecting CLAUSE: ends a sentence with an expected behaviour, which gives no value away.
+_expecting() {
+  _tell expectation behaviour
+  _say "; expected $1"
 }
 
 # _about NOTE...: names the object that does not work. The lesson's runner adds its finding, outside the node.
@@ -45,6 +68,8 @@ _mark_failure() {
 
 _say() { printf '%s\n' "$1"; }
 _unwanted_call() { _say "$1"; }
+_say_unapplied() { _tell file unapplied && _say "$1"; }
+_say_behaviour() { _say "$1${2:+$(_expecting "$2")}"; }
 # Work that is still to do is missing "yet". What a guard or an exam's review misses is not expected any more.
 _yet() { [ -n "${_is_guard-}${_show_expected-}" ] || echo ' yet'; }
 _get() { kubectl get --request-timeout=1s "$@"; }
@@ -146,7 +171,7 @@ _request_problem() {
   esac
 }
 
-# Fails if the check printed no error.
+# Fails if the check printed no error. An error that has no sentence here becomes a field, and nothing is printed.
 _error() {
   _api_problem || _absent || _request_problem 'The request' "$errors" && return
   local line
@@ -161,7 +186,7 @@ _error() {
     *'Read-only file system'*) echo 'The file system is read-only' ;;
     *': Permission denied'*) echo 'The user does not have permission' ;;
     *'Operation not permitted'*) echo 'The kernel does not permit the operation' ;;
-    *) echo "The check got this error: ${line#[Ee]rror: }" ;;
+    *) _tell error "${line#[Ee]rror: }" ;;
   esac
 }
 
@@ -555,7 +580,7 @@ _change() {
   name=${name^}
   if [[ $2 == .metadata.uid* && ${before%% *} != "${now%% *}" ]]; then
     echo "$name was deleted and created again; expected the original"
-  elif [[ $2 == *.deletionTimestamp ]]; then echo "$name is being deleted; expected it to stay"
+  elif [[ $2 == *.deletionTimestamp ]]; then echo "$name is being deleted$(_expecting 'it to stay')"
   elif [[ $2 == *.uid ]]; then echo "One of the ${1//,/ and } was added, deleted or replaced; expected the original ones"
   elif [[ $2 == *.generation || $name == Secret* ]]; then echo "${name/The list of/One of the} was edited; expected no change"
   else
@@ -582,7 +607,7 @@ _why_failed() {
   [ -n "$reason" ] || reason=$(_error) || return
   ((${#reason} <= 220)) || { reason=${reason:0:221} && reason="${reason% *} …”"; }
   case $reason in
-    'The check got this error: '*) echo "$1 fails. $reason" ;;
+    '') echo "$1 fails." ;;
     The* | An*) echo "$1 fails, because ${reason,}" ;;
     *) echo "$1 fails, because $reason" ;;
   esac
@@ -602,14 +627,14 @@ _outcome() {
 # _failure SUBJECT OUTPUT
 _failure() {
   [[ ! $2 =~ $_tool_error ]] || errors+=$2
-  echo "$(_why_failed "$1" || echo "$1 fails")${_show_expected:+; expected it to succeed}"
+  echo "$(_why_failed "$1" || echo "$1 fails")${_show_expected:+$(_expecting 'it to succeed')}"
 }
 
 # _untried SUBJECT
 _untried() { _why_failed "$1" | sed -E 's/ fails([,.])/ could not be tried\1/' | grep . || echo "$1 could not be tried"; }
 
 # _served SUBJECT OUTPUT
-_served() { echo "$1 gets $(_quote "$2")${_show_expected:+; expected it not to be served}"; }
+_served() { echo "$1 gets $(_quote "$2")${_show_expected:+$(_expecting 'it not to be served')}"; }
 
 # _other_text SUBJECT EXPECTED TEXT [VERB]: of several lines, it quotes the first that is missing or extra.
 _other_text() {
@@ -626,7 +651,7 @@ _other_text() {
 # _other_content FILE EXPECTED TEXT
 _other_content() {
   if [[ -f $1 && -s $1 ]]; then _other_text "The file \`$1\`" "$2" "${3:-$(< "$1")}" holds
-  else echo "$(_file "$1"); expected it to hold $(_quote "$2")"; fi
+  else echo "$(_file "$1")$(_expecting "it to hold $(_quote "$2")")"; fi
 }
 
 # _access 'may [not]' EXPECTED USER VERB RESOURCE [FLAGS]
@@ -640,11 +665,11 @@ _access() {
     *' -A '*) what+=' in all namespaces' ;;
     *' -n '*) what+=" in the namespace \`$(_namespace "${@:6}")\`" ;;
   esac
-  echo "$who $1 $what${_show_expected:+; expected that to be $2}"
+  echo "$who $1 $what${_show_expected:+$(_expecting "that to be $2")}"
 }
 
 _present() {
   local name
   name=$(_name "$1")
-  echo "${name^} exists${_show_expected:+; expected it not to}"
+  echo "${name^} exists${_show_expected:+$(_expecting 'it not to')}"
 }

@@ -47,14 +47,20 @@ from_file() {
   [ ! -f "$1" ] || valid_yaml "$1" || return
   [ "$1" -nt /opt/orrery/history ] || return 1
   if _refusal=$(kubectl apply --dry-run=server --request-timeout=3s -f "$1" 2>&1); then
-    kubectl diff -f "$1" || found "Your changes to \`$1\` are not in the cluster yet. Run \`kubectl apply -f $1\`"
+    kubectl diff -f "$1" || _unapplied "Your changes to \`$1\` are not in the cluster yet. Run \`kubectl apply -f $1\`"
   elif [[ $_refusal =~ $_unknown ]]; then
     found "\`$1\` has the unknown field \`${BASH_REMATCH[1]}\`. Check its spelling and its indentation"
   elif [[ $_refusal == *'error parsing'* ]]; then
-    found "\`$1\` is not valid YAML. Indent with spaces, and start the fields of one object in the same column"
+    _unapplied "\`$1\` is not valid YAML. Indent with spaces, and start the fields of one object in the same column"
   elif [[ $_refusal == *' is invalid'* || $_refusal == *'cannot unmarshal'* ]]; then
     found "The API server refuses \`$1\`. \`kubectl apply -f $1\` shows the error, with a hint below it"
   fi
+  return 1
+}
+
+# _unapplied SENTENCE: like `found`, for a file whose latest text the API server has not seen.
+_unapplied() {
+  _note _say_unapplied "$1"
   return 1
 }
 
@@ -62,8 +68,8 @@ from_file() {
 valid_yaml() {
   local _error _place='line ([0-9]+): (.*)' _advice='Indent with spaces, and start the fields of one object in the same column'
   _error=$(yq . "$1" 2>&1 >/dev/null) && return
-  [[ $_error =~ $_place ]] || found "\`${1##*/}\` is not valid YAML. $_advice" || return
-  found "\`${1##*/}\` is not valid YAML. The parser reports line ${BASH_REMATCH[1]}: \`${BASH_REMATCH[2]}\`. $_advice"
+  [[ $_error =~ $_place ]] || _unapplied "\`${1##*/}\` is not valid YAML. $_advice" || return
+  _unapplied "\`${1##*/}\` is not valid YAML. The parser reports line ${BASH_REMATCH[1]}: \`${BASH_REMATCH[2]}\`. $_advice"
 }
 
 # valid_static_pod FILE: the manifest has none of the mistakes that editing it by hand tends to leave.
@@ -567,6 +573,12 @@ _meaning() {
 # _unexpected SENTENCE EXPECTED
 _unexpected() { found "$1${_show_expected:+; expected $2}"; }
 
+# _misbehaved SENTENCE [CLAUSE]: like `found`, for a check that expects a behaviour and not a value.
+_misbehaved() {
+  _note _say_behaviour "$@"
+  return 1
+}
+
 # _got_through SENTENCE EXPECTED: the same, for a call that should have failed.
 _got_through() {
   _note _unwanted_call "$1${_show_expected:+; expected $2}"
@@ -685,7 +697,7 @@ _denied() {
 no_connection() {
   local _output _errors _status connected='HTTP/[0-9]|returned error|curl: \((35|52|56|60)\)' unknown='bad address|curl: \(6\)'
   _try "$1" "${@:2}" || return
-  [[ ! $_errors$_output =~ $unknown ]] || _unexpected "$1 could not be tried, because the name does not resolve" 'it to resolve' || return
+  [[ ! $_errors$_output =~ $unknown ]] || _misbehaved "$1 could not be tried, because the name does not resolve" "${_show_expected:+it to resolve}" || return
   ((_status != 0 && _status != 22)) && [[ ! $_errors$_output =~ $connected ]] || _got_through "$1 connects" 'no connection'
 }
 
@@ -698,6 +710,6 @@ only_ports() {
     [[ " $1 " == *" $port "* ]] || _unexpected "Service \`$2\` also has port $port" "only ${1// /, }" || return
   done
   for port in ${ports#*/}; do
-    [[ " $1 " == *" $port "* || $1 == *nodePort* ]] || _unexpected "Service \`$2\` is open on port $port of every node" 'that port to be closed' || return
+    [[ " $1 " == *" $port "* || $1 == *nodePort* ]] || _misbehaved "Service \`$2\` is open on port $port of every node" "${_show_expected:+that port to be closed}" || return
   done
 }

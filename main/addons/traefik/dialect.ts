@@ -38,7 +38,8 @@ function filters(
 ): Record<string, CustomFilter> {
   const missing = (call: Call, feature: string): Answer => {
     const instead = 'requests get status 501'
-    if (!call.preview) context.notSimulated(feature, instead, { manual: extensionsManual })
+    if (!call.preview)
+      context.notSimulated(feature, instead, { manual: extensionsManual, assumed: { failsRequests: true } })
     return {
       outcome: 'not-simulated',
       status: 501,

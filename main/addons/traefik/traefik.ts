@@ -86,13 +86,13 @@ async function serve(
   log: Log,
 ): Promise<number> {
   const stopping = context.untilSignal('TERM', 'INT')
-  const note = (feature: string, instead: string): void =>
-    context.notSimulated(feature, instead, { manual: extensionsManual })
+  const note = (feature: string, instead: string, assumed?: { failsRequests: true }): void =>
+    context.notSimulated(feature, instead, { manual: extensionsManual, assumed })
   const failing = options.entryPoints.map(({ failingOption }) => failingOption)
   for (const name of options.notSimulated.filter((each) => !failing.includes(each)))
     note(`Traefik's option ${name}`, 'it has no effect')
   for (const name of options.otherProviders)
-    note(`Traefik's option ${name}`, 'requests that no Kubernetes route takes get status 501')
+    note(`Traefik's option ${name}`, 'requests that no Kubernetes route takes get status 501', { failsRequests: true })
   for (const { name, host } of options.entryPoints)
     if (!isWildcard(host)) note(`the address of Traefik's entry point ${name}`, 'it does not listen; give only a port')
   node.warnNotSimulated(

@@ -14,6 +14,8 @@ export interface Assumption {
   /** What happens in place of a feature that is not simulated. */
   readonly instead?: string | undefined
   readonly lacks?: Lack | undefined
+  /** Requests that need the feature get status 501. */
+  readonly failsRequests?: boolean | undefined
 }
 
 /** The part of a real program that its imitation lacks. An option has its dashes, and a route only its fixed start. */

@@ -89,7 +89,13 @@ export class ExternalTraffic {
     if (input.type === 'handshake') {
       const { message: body } = input
       void connection?.then((open) =>
-        open?.send({ kind: 'traffic', label: `TLS: ${body.type.replace('-', ' ')}`, bytes: 0, body }),
+        open?.send({
+          kind: 'traffic',
+          label: `TLS: ${body.type.replace('-', ' ')}`,
+          bytes: 0,
+          body,
+          isHandshake: true,
+        }),
       )
     } else if (input.type === 'data') {
       const bytes = decodeBase64(input.bytes)

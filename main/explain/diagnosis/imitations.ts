@@ -40,7 +40,7 @@ function valueOf({ type, name }: Lack, { container }: PodAssumption, pod: Stored
 function missingFeature({ call }: Diagnosis, records: readonly PodAssumption[]): PodAssumption | undefined {
   if (call?.failure.type !== 'http' || Number(call.failure.outcome) !== 501) return undefined
   const { path } = call.failure
-  const all = records.filter(({ instead }) => instead?.includes('status 501'))
+  const all = records.filter(({ failsRequests }) => failsRequests)
   return all.find(({ lacks }) => lacks?.type === 'route' && path.startsWith(lacks.name)) ?? all.at(-1)
 }
 

@@ -11,6 +11,8 @@ export interface Message {
   /** The size that it would have on a real network, or 0 if unknown. */
   readonly bytes: number
   readonly body: unknown
+  /** It belongs to a TLS handshake, and carries no application data. */
+  readonly isHandshake?: true
 }
 
 export interface Endpoint {

@@ -41,9 +41,11 @@ export function assume(
   container: Container,
   kind: AssumptionKind,
   detail = '',
-  options: Partial<Pick<Assumption, 'field' | 'image' | 'instead' | 'lacks'>> & { readonly note?: Note | null } = {},
+  options: Partial<Pick<Assumption, 'field' | 'image' | 'instead' | 'lacks' | 'failsRequests'>> & {
+    readonly note?: Note | null
+  } = {},
 ): void {
-  const { image = container.config.image, instead, lacks } = options
+  const { image = container.config.image, instead, lacks, failsRequests } = options
   // A program cannot tell which of `command` and `args` gave it an option.
   const field =
     options.field === undefined || options.field === 'args' ? commandField(container, detail) : options.field
@@ -57,6 +59,7 @@ export function assume(
     detail: detail.slice(0, detailMax),
     ...(instead && { instead: instead.slice(0, detailMax) }),
     ...(lacks && { lacks: { ...lacks, name: lacks.name.slice(0, detailMax) } }),
+    ...(failsRequests && { failsRequests }),
   }
   container.assumptions ??= new Map()
   const key = `${kind} ${field} ${image} ${record.detail}`

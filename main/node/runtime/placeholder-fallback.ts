@@ -50,8 +50,8 @@ export function factsOf(container: Container, { namespace, name }: PodSandboxCon
     source: image.source,
     assume: (kind, detail, field) => assume(container, kind, detail, { field }),
     noted: ({ feature, instead }, assumed) => {
-      const { kind = 'not-simulated', detail, field = 'image', lacks } = assumed ?? {}
-      assume(container, kind, detail ?? feature, { field, instead: detail ? undefined : instead, lacks, note: null })
+      const { kind = 'not-simulated', detail, field = 'image', ...facts } = assumed ?? {}
+      assume(container, kind, detail ?? feature, { ...facts, field, instead: detail ? undefined : instead, note: null })
     },
     env: config.declared?.env ?? [],
     mounts: config.declared?.mounts ?? [],

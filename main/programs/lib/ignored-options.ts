@@ -48,6 +48,9 @@ export function unsimulatedRoute(
   const instead = isProbe ? 'a probe or hook passes' : 'it answers with status 501'
   const feature = `the route ${route} of ${program}`
   const name = /\/[^\s{?]+/.exec(route)?.[0]
-  context.notSimulated(feature, instead, { manual, assumed: { lacks: name ? { type: 'route', name } : undefined } })
+  context.notSimulated(feature, instead, {
+    manual,
+    assumed: { lacks: name ? { type: 'route', name } : undefined, failsRequests: !isProbe },
+  })
   return textResponse(isProbe ? 200 : 501, `${noteText({ feature, instead })}\n`)
 }

@@ -33,7 +33,10 @@ export const smallHttpd: Program = async (context) => {
   if (named !== undefined && !file) return fail(context, `${named}: No such file or directory`)
   const rules = file ? readRules(context, file) : []
   for (const { feature, covers } of rules)
-    context.notSimulated(feature, covers ? 'the requests that it covers get status 501' : 'it is ignored', { manual })
+    context.notSimulated(feature, covers ? 'the requests that it covers get status 501' : 'it is ignored', {
+      manual,
+      assumed: { failsRequests: Boolean(covers) },
+    })
   const [host] = splitHostPort(given)
   const refusal = bindAll(context, [host], port, () => {})
   if (refusal)
@@ -121,7 +124,7 @@ async function respond(
   for (let end = uri.indexOf('/', 1); end > 0; end = uri.indexOf('/', end + 1))
     rule ??= readRules(context, joinPath(home, `${uri.slice(1, end)}/httpd.conf`))[0]
   if (rule) {
-    context.notSimulated(rule.feature, 'the request gets status 501', { manual })
+    context.notSimulated(rule.feature, 'the request gets status 501', { manual, assumed: { failsRequests: true } })
     return statusPage(context, 501)
   }
   if (uri.endsWith('/httpd.conf')) return statusPage(context, 403)

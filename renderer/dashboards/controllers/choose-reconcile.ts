@@ -40,15 +40,11 @@ export function stepReconcile(records: readonly Reconciled[], { spanIds }: StepF
 }
 
 /** Narrows a reconcile to the writes of one item of work, and finds the object that the item names. */
-export function pickedReconcile(record: Reconciled, { label }: WorkItem): { record: Reconciled; object?: string } {
-  for (const group of record.facts.writes) {
-    const name = group.action === 'status' ? label.replace(`${group.kind} `, '') : label
-    const isStatusItem = name !== label
-    const object = group.objects.find((key) => key.endsWith(`/${name}`))
-    if (object && isStatusItem === (group.action === 'status'))
-      return { record: { ...record, facts: { ...record.facts, writes: [group] } }, object }
-  }
-  return { record }
+export function pickedReconcile(record: Reconciled, { write }: WorkItem): { record: Reconciled; object?: string } {
+  if (!write) return { record }
+  const { action, object } = write
+  const group = record.facts.writes.find((each) => each.action === action && each.objects.includes(object))
+  return group ? { record: { ...record, facts: { ...record.facts, writes: [group] } }, object } : { record }
 }
 
 /**

@@ -158,7 +158,7 @@ export interface Relay {
 export function relayOf({ facts }: HistoryRecord<'request'>): Relay | undefined {
   const [, namespace, name, subresource] =
     /\/namespaces\/([^/]+)\/pods\/([^/]+)\/(log|exec|attach|portforward)\b/.exec(facts.title) ?? []
-  const machine = /on (\S+)$/.exec(facts.relay ?? '')?.[1]
+  const machine = facts.relayNode
   return subresource && facts.code < 400 ? { pod: `${namespace}/${name}`, subresource, machine } : undefined
 }
 

@@ -117,7 +117,7 @@ export class FlowPainter {
     const share = Math.min(1, freeSlots / Math.max(1, flows.length))
     for (const [index, flow] of flows.entries()) {
       const group = trafficGroup(flow.kind)
-      if (flow.transitMs < 0 || flow.label.startsWith('TLS') || this.#scene.hidden(group)) continue
+      if (flow.transitMs < 0 || flow.isHandshake || this.#scene.hidden(group)) continue
       if (this.#particles.length >= particlesMax) break
       if (!flow.user && share < 1 && (index * 0.618) % 1 > share) continue
       const route = this.#scene.route(flow)

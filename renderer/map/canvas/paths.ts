@@ -1,9 +1,13 @@
 import type { MessageFlow } from '../../../preload/contract/observe.ts'
 
-/** The communication paths drawn on the map. Identities are kubeadm's defaults. */
+/**
+ * The communication paths drawn on the map. Identities are kubeadm's defaults. A search finds a path by the components in
+ * `foundBy`, which leaves out the API server, since nearly every path has it at one end.
+ */
 export const paths = {
   kubectl: {
     title: 'kubectl → API server',
+    foundBy: 'kubectl',
     brief: 'Your commands',
     purpose: 'kubectl turns your commands into API requests. It talks to no other component.',
     protocol: 'HTTPS, port 6443',
@@ -12,6 +16,7 @@ export const paths = {
   },
   'to-kubelet': {
     title: 'API server → kubelet',
+    foundBy: 'kubelet',
     brief: 'Logs and exec',
     purpose: 'The API server calls the kubelet for logs, exec, attach and port forwarding.',
     protocol: 'HTTPS, port 10250',
@@ -28,6 +33,7 @@ export const paths = {
   },
   kubelet: {
     title: 'kubelet → API server',
+    foundBy: 'kubelet',
     brief: 'Watches pods, reports status',
     purpose: 'The kubelet watches the Pods bound to its node, reports their status and renews the node’s Lease.',
     protocol: 'HTTPS, port 6443',
@@ -36,6 +42,7 @@ export const paths = {
   },
   cri: {
     title: 'kubelet → container runtime',
+    foundBy: 'kubelet container runtime',
     brief: 'Starts and stops containers',
     purpose: 'The kubelet has the runtime pull images and run sandboxes and containers.',
     protocol: 'Container Runtime Interface (CRI): gRPC on a Unix socket',
@@ -44,6 +51,7 @@ export const paths = {
   },
   'kube-proxy': {
     title: 'kube-proxy → API server',
+    foundBy: 'kube-proxy',
     brief: 'Watches Services',
     purpose: 'kube-proxy watches Services and EndpointSlices, and turns them into forwarding rules on its node.',
     protocol: 'HTTPS, port 6443',
@@ -52,6 +60,7 @@ export const paths = {
   },
   controllers: {
     title: 'Controller manager → API server',
+    foundBy: 'Controller manager',
     brief: 'Watches and corrects objects',
     purpose: 'Each controller watches objects, and corrects whatever differs from what you asked for.',
     protocol: 'HTTPS, port 6443',
@@ -60,6 +69,7 @@ export const paths = {
   },
   scheduler: {
     title: 'Scheduler → API server',
+    foundBy: 'Scheduler',
     brief: 'Assigns pods to nodes',
     purpose: 'The scheduler watches for Pods without a node and creates a Binding for each. It never calls a kubelet.',
     protocol: 'HTTPS, port 6443',
@@ -68,6 +78,7 @@ export const paths = {
   },
   etcd: {
     title: 'API server → etcd',
+    foundBy: 'etcd',
     brief: 'Stores objects',
     purpose: 'The API server is the only component that stores objects in etcd. Members replicate writes with Raft.',
     protocol: 'gRPC over mutual TLS, port 2379; port 2380 between members',

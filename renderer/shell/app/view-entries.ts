@@ -68,7 +68,7 @@ export function tabEntries(): PaletteEntry[] {
   })
 }
 
-/** The map's connections between components. Each has the API server at one end, so the other end finds it. */
+/** The map's connections between components. */
 export function connectionEntries(): PaletteEntry[] {
   if (!isOffered('observe.machinery')) return []
   const navigation = useNavigation()
@@ -78,7 +78,7 @@ export function connectionEntries(): PaletteEntry[] {
     hint: 'connection on the map',
     minor: true,
     document: phrased('connection'),
-    subject: termsOf(id === 'proxy' || id === 'from-pod' ? '' : paths[id].title.replace('API server', '')),
+    subject: termsOf('foundBy' in paths[id] ? paths[id].foundBy : ''),
     detail: paths[id].purpose,
     icon: availableViews()[0]!.icon,
     run: () => navigation.go('map', 'path', id),

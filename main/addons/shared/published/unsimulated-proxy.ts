@@ -8,7 +8,7 @@ import { certificateOf } from '../../../programs/servers/placeholder.ts'
 /** Gives the note for a page or configuration that is not simulated, and returns the response that says so. */
 export function notImplemented(context: ProcessContext, feature: string): HttpResponse {
   const instead = 'requests get status 501'
-  context.notSimulated(feature, instead, { manual: extensionsManual })
+  context.notSimulated(feature, instead, { manual: extensionsManual, assumed: { failsRequests: true } })
   return textResponse(501, `${noteText({ feature, instead })}\n`)
 }
 

@@ -35,11 +35,12 @@ export function gapsText(
   return gaps.map(textOf).join(', and ') || `allows no ${direction}`
 }
 
-export function peerText(peer: CompiledPeer | undefined, policyNamespace: string): string {
-  if (!peer) return 'Any pod or address'
+export function peerText(peer: CompiledPeer | undefined, policyNamespace: string, isInSentence = false): string {
+  const [any, all, some] = isInSentence ? ['any', 'all', 'pods'] : ['Any', 'All', 'Pods']
+  if (!peer) return `${any} pod or address`
   if ('range' in peer)
     return cidrText(peer.range) + (peer.except.length > 0 ? ` except ${peer.except.map(cidrText).join(', ')}` : '')
-  const pods = !peer.pods || isEverything(peer.pods) ? 'All pods' : `Pods ${formatSelector(peer.pods)}`
+  const pods = !peer.pods || isEverything(peer.pods) ? `${all} pods` : `${some} ${formatSelector(peer.pods)}`
   if (!peer.namespaces) return `${pods} in ${policyNamespace}`
   const namespaces = formatSelector(peer.namespaces)
   const named = /^kubernetes\.io\/metadata\.name=([^,]+)$/.exec(namespaces)?.[1]

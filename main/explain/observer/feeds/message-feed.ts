@@ -100,13 +100,15 @@ export class MessageFeed {
     // The map draws live traffic on its Service's own lines.
     if (delivery.dialer === untracedClient || hasNoPodObject(delivery.from) || hasNoPodObject(delivery.to)) return
     const root = delivery.cause === 0 ? undefined : this.#kernel.trace.root(delivery.cause)
+    const { kind, label, isHandshake, bytes } = delivery.message
     this.#merge({
       from: endOf(delivery.from, delivery.fromPort, delivery.fromDialer ? delivery.dialer : ''),
       to: endOf(delivery.to, delivery.toPort, delivery.fromDialer ? '' : delivery.dialer),
-      kind: delivery.message.kind,
-      label: delivery.message.label,
+      kind,
+      label,
+      isHandshake,
       count: 1,
-      bytes: delivery.message.bytes,
+      bytes,
       sentAt: delivery.sentAt,
       transitMs: delivery.arrivesAt === undefined ? -1 : delivery.arrivesAt - delivery.sentAt,
       spanId: delivery.cause,

@@ -1,5 +1,4 @@
 /** Says what a new object is for, as marked text. */
-import { lowerFirst } from '../../../../preload/contract/letter-case.ts'
 import type { NetworkPolicy } from '../../../api/generated/types.ts'
 import { isAliasOfAddress } from '../../../api/kinds/discovery/service-endpoints.ts'
 import { compilePolicy, type CompiledRule } from '../../../api/kinds/networking/policy-rules.ts'
@@ -31,7 +30,7 @@ function policyGist(object: NetworkPolicy): Prose {
   const { selects, namespace, ingress, egress } = compilePolicy(object)
   const allowed = (rules: readonly CompiledRule[], traffic: string, side: string): string => {
     const texts = rules.flatMap(({ peers = [undefined], ports }) =>
-      peers.map((peer) => `${lowerFirst(peerText(peer, namespace))}${ports ? ` on ${portsText(ports)}` : ''}`),
+      peers.map((peer) => `${peerText(peer, namespace, true)}${ports ? ` on ${portsText(ports)}` : ''}`),
     )
     return texts.length > 0 ? `${traffic} connections ${side} ${proseList(texts, 3)}` : `no ${traffic} connections`
   }

@@ -6,6 +6,7 @@ import { machineOf } from '../../../../preload/contract/process-id.ts'
 import type { ComponentDecision } from '../../../../preload/contract/topics/decisions.ts'
 import type { RecordKind } from '../../../../preload/contract/topics/records.ts'
 import { cloudWords, criWords } from '../../../../preload/contract/work-wording.ts'
+import type { WorkItem } from '../../../../preload/contract/work.ts'
 import { isSystemNamespace } from '../../../api/machinery/system-namespace.ts'
 import { counted, kindCount } from '../../../text/number.ts'
 import { unmarked } from '../../../text/marked-text.ts'
@@ -13,11 +14,9 @@ import { factsOf, type StoredRecord } from '../../observer/history/record-store.
 import { componentOf } from '../read/actors.ts'
 
 /** One thing that a record says its component did. */
-export interface Deed {
+export interface Deed extends Pick<WorkItem, 'label' | 'note' | 'write'> {
   /** The words for a group of such deeds. Without them it only empties its slot, as a successful retry does. */
   readonly title: ((group: readonly Deed[]) => string) | undefined
-  readonly label: string
-  readonly note?: string | undefined
   /** Of a group's deeds with one id, the last counts. By default it is the record's key. */
   readonly id?: string
   /** A later deed with the same slot replaces it, in whichever group. */
@@ -102,14 +101,19 @@ const writeVerbs = { create: 'created', update: 'updated', scale: 'scaled', dele
 
 function writeDeeds(controller: string, { action, kind, objects, replicas }: WriteGroup): Deed[] {
   return objects.map((id): Deed => {
-    const label = lastPart(id)
+    const deed = { id, label: lastPart(id), write: { action, object: id } }
     if (action === 'status')
-      return { title: words('Updated the status of # object'), label: `${kind} ${label}`, id, isRoutine: true }
+      return {
+        ...deed,
+        title: words('Updated the status of # object'),
+        label: `${kind} ${deed.label}`,
+        isRoutine: true,
+      }
     const isRoutine = isSystem(id.split('/')[1])
     const title = ({ length }: readonly Deed[]): string =>
       `${controller} ${writeVerbs[action]} ${kindCount(length, isRoutine ? `system ${kind}` : kind)}`
     const note = replicas && objects.length === 1 ? `to ${replicas[1]}` : undefined
-    return { title, label, id, note, isRoutine }
+    return { ...deed, title, note, isRoutine }
   })
 }
 

@@ -29,8 +29,6 @@ test.each([
   ['Gateway edge names the Secret wiki. The certificate is in wiki-tls.', { code: 'write-refused' }, true],
   ['Namespace shop has no label.', refused('shop'), true],
   ['Namespace shop has no label.', refused('logs'), false],
-  ['web.yaml is not valid YAML. Indent with spaces.', { code: 'write-refused' }, false],
-  ['Your changes to web.yaml are not in the cluster yet. Apply it.', { code: 'write-refused' }, false],
   ['The Gateway does not serve the wiki yet. Describe it.', {}, true],
   ['A request from frontend in shop times out.', dropped('frontend', 'shop'), true],
   ['A request from frontend in shop times out.', dropped('frontend', 'default'), false],
@@ -39,6 +37,12 @@ test.each([
   const failed = { ...result, checks: [{ passed: false, text: 'a', found }] }
   const { checks } = withNewProblem(failed, [{ ...problem('new'), ...fields } as CheckFinding], new Set())
   expect(checks[0].finding !== undefined).toBe(isAdded)
+})
+
+test.each([true, undefined] as const)('a refused write explains no line about an unapplied file: %s', (isUnapplied) => {
+  const failed = { ...result, checks: [{ passed: false, text: 'a', found: 'Seen.', isUnapplied }] }
+  const { checks } = withNewProblem(failed, [{ ...problem('new'), code: 'write-refused' } as CheckFinding], new Set())
+  expect(checks[0].finding?.id).toBe(isUnapplied ? undefined : 'new')
 })
 
 test('only a lesson from a folder, without a purpose, shows what its script printed beside a failed line', () => {

@@ -27,8 +27,7 @@ function isAboutAnother({ found = '' }: CheckLine, { origin }: CheckProblem): bo
 function mayExplain(problem: CheckProblem, line: CheckLine): boolean {
   const { code, culprit } = problem
   // The learner's correction may be what was refused, unless the file has a newer one that the API server has not seen.
-  if (code === 'write-refused')
-    return !isAboutAnother(line, problem) && !/is not valid YAML|are not in the cluster yet/.test(line.found ?? '')
+  if (code === 'write-refused') return !isAboutAnother(line, problem) && !line.isUnapplied
   // A policy is meant to drop some calls, and the checks make those calls too.
   const isPlainDrop = code === 'dropped' && /^spec\.(?:in|e)gress$/.test(culprit?.field ?? '')
   return !hasOwnAdvice(line) && (!isPlainDrop || namesCaller(line, problem))

@@ -114,7 +114,7 @@ export class CardCluster {
     const script = `show_expected\nmet() { ${conditions.join(' && ')}; }\ncheck Goal met`
     const result = await this.#inspect(card, [...checkHelpers, helpers], script, command ? ['ORRERY_EXPLAIN=1'] : [])
     const { passed, checks } = parseCheckOutput(result.exitCode, result.output)
-    return { passed: passed && checks.length > 0, ...withoutExpected(checks[0]?.found) }
+    return { passed: passed && checks.length > 0, ...(checks[0]?.mismatch ?? { feedback: checks[0]?.found }) }
   }
 
   async #print(card: DealtCard, facts: Facts = {}): Promise<Facts> {
@@ -169,12 +169,6 @@ function enter({ number, manifest }: DealtCard): string {
   const entering = `enter ${namespaceOf(number)}`
   if (!manifest) return entering
   return `${entering} && echo ${Buffer.from(`${manifest}\n`).toString('base64')} | base64 -d > ${manifestPath}`
-}
-
-/** The helpers end their sentences with "; expected VALUE." A clause about behaviour, as in "it to stay", has no value. */
-function withoutExpected(sentence: string | undefined): Pick<CardVerdict, 'feedback' | 'expected'> {
-  const [, found, expected] = /^(.*); expected (?!(?:it|them|that) )(.*?)\.?$/.exec(sentence ?? '') ?? []
-  return found && expected ? { feedback: `${found}.`, expected } : { feedback: sentence }
 }
 
 /** The CRDs of Gateway and HTTPRoute, for the setup of cards about routes. */

@@ -31,6 +31,17 @@ test('what a check found is also kept without the cause', () => {
   expect(checks).toMatchObject([{ found: 'Seen. Cause.', observed: 'Seen.', finding: { id: 'a' } }])
 })
 
+test.each([
+  ['It has `a`. # file: unapplied', { isUnapplied: true }],
+  [' # error: E12', { isToolError: true }],
+  ['It has `a` # expected: `b` # style: review', { mismatch: { feedback: 'It has a.', expected: 'b' } }],
+  ['It is gone # expectation: behaviour # expected: it to stay', {}],
+  ['It is not valid YAML; expected b.', {}],
+])('only the fields of "%s" say what kind of finding it is', (printed, fields) => {
+  const [{ isUnapplied, isToolError, mismatch }] = parseCheckOutput(0, `not ok - a # found: ${printed} # guard`).checks
+  expect({ isUnapplied, isToolError, mismatch }).toEqual(fields)
+})
+
 test('a remark does not fail the check', () => {
   expect(parseCheckOutput(0, 'ok - a\nremark - It has a label. # undo: kubectl label ns a b-\nmore')).toEqual({
     passed: true,
@@ -43,7 +54,7 @@ test('a remark does not fail the check', () => {
 test.each([
   ['Pod `web` has image "a:1".', 'Pod web has image "a:1".', 'Pod `web` has image `a:1`.'],
   ['It holds "{"a":1}".', 'It holds "{"a":1}".', undefined],
-  ['It fails. The check got this error: E12.', 'It fails. The check got this error: E12.', 'It fails.'],
+  ['It fails. # error: E12', 'It fails. The check got this error: E12.', 'It fails.'],
 ])('the window gets %s with its names marked, and without a tool’s error', (sentence, found, marked) => {
   const [line] = parseCheckOutput(0, `not ok - a # found: ${sentence}`).checks
   expect([line.found, line.marked]).toEqual([found, marked])

@@ -1,7 +1,7 @@
 import type { CheckFinding, CheckLine, CheckResult } from '../../../../preload/contract/lessons.ts'
 import type { CommandResult } from '../../../cluster/console/run-command.ts'
 import { code, joined, markedParts, unmarked, type Prose } from '../../../text/marked-text.ts'
-import { withoutToolError, withoutUnknownError } from './tool-errors.ts'
+import { reportOf } from './check-report.ts'
 
 export const foundLengthMax = 300
 /** The window shows a sentence whole. This only bounds a script that prints a file as its sentence. */
@@ -11,10 +11,11 @@ const remarkPattern = /^remark - (.*?) # undo: (.*)$\n?/gm
 const answeredPattern = /^prediction - answered$\n?/gm
 
 const oneLine = (text: string): string => text.replace(/[\p{Cc}\p{Cf}\s]+/gu, ' ').trim()
+const plain = (printed: string): string => shortened(unmarked(printed))
 
 /** Splits a verify script's output into `[not ]ok - TEXT[ # found: SENTENCE][ # about: OBJECT][ # guard]` lines,
  *  `remark - TEXT # undo: COMMAND` lines, `prediction - answered` and the rest. The finding for the object follows the
- *  sentence. */
+ *  sentence, which may end with the fields of check-report.ts. */
 export function parseCheckOutput(
   exitCode: number,
   output: string,
@@ -22,15 +23,17 @@ export function parseCheckOutput(
 ): CheckResult {
   const checks = [...output.matchAll(linePattern)].map(([, not, text, sentence = '', about = '', guard]): CheckLine => {
     const finding = Object.hasOwn(findings, about) ? findings[about] : undefined
-    const said = not ? withoutToolError(oneLine(sentence)) : ''
-    const found = shortened(unmarked(said))
-    const marked = withQuotesAsCode(shortened(withoutUnknownError(said), markedLengthMax))
+    const { full, shown, mismatch, ...flags } = reportOf(not ? oneLine(sentence) : '')
+    const found = plain(full)
+    const marked = withQuotesAsCode(shortened(shown, markedLengthMax))
     const line: CheckLine = {
       passed: !not,
       text: text!,
       ...(guard && { guard: true }),
       ...(found && { found }),
       ...(marked !== found && { marked }),
+      ...(mismatch && { mismatch: { feedback: plain(mismatch.found), expected: plain(mismatch.expected) } }),
+      ...flags,
     }
     return finding && not ? withFinding(line, finding) : line
   })

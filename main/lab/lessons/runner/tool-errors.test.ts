@@ -28,7 +28,7 @@ test.each([
   ['no such object: badge:2.', 'There is no image or container badge:2.'],
   ["sh: 1: cd: can't cd to /etc/site.", 'There is no directory /etc/site.'],
 ])('the error %s is put in plain words', (error, sentence) => {
-  expect(shown(`The check got this error: ${error}`)).toBe(sentence)
+  expect(shown(` # error: ${error}`)).toBe(sentence)
 })
 
 test.each(['The check got this error: out of paper.', 'release: not found.'])('"%s" stays as it is', (sentence) => {

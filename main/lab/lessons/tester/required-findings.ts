@@ -2,7 +2,6 @@ import { sep } from 'node:path'
 import type { CheckResult } from '../../../../preload/contract/lessons.ts'
 import { builtInFolder } from '../format/catalogue.ts'
 import type { Lesson } from '../format/lesson.ts'
-import { isToolError } from '../runner/tool-errors.ts'
 
 /** In these the sentence is all the guidance that a learner gets unasked, so it is needed from the start, in plain words. */
 const strictKinds: readonly Lesson['kind'][] = ['tour', 'repair', 'incident', 'exam']
@@ -17,6 +16,6 @@ export function unexplainedLines(
   const applies = isStrict || (kind === 'task' && after === 'wrong answer')
   if (!applies || !folder?.startsWith(builtInFolder() + sep)) return []
   return checks
-    .filter(({ passed, found }) => !passed && (!found || (isStrict && isToolError(found))))
+    .filter(({ passed, found, isToolError }) => !passed && (!found || (isStrict && isToolError)))
     .map(({ text, found }) => (found ? `${text} (${found})` : text))
 }

@@ -81,6 +81,7 @@ export function servePortForward({ exchange, segments, parts }: KubeletRequest):
           label: `TLS: ${frame.message.type.replace('-', ' ')}`,
           bytes: 0,
           body: frame.message,
+          isHandshake: true,
         }),
       )
     else if (frame.channel === 'data') {

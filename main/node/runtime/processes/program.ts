@@ -161,7 +161,7 @@ export interface ContainerFacts extends Declared {
 
 export interface ProgramNoteOptions extends NoteOptions {
   /** How Assumed lists the note. `field` is a path in the container, and null leaves the note out. */
-  readonly assumed?: Partial<Pick<Assumption, 'kind' | 'detail' | 'field' | 'lacks'>> | null
+  readonly assumed?: Partial<Pick<Assumption, 'kind' | 'detail' | 'field' | 'lacks' | 'failsRequests'>> | null
 }
 
 /** Namespaces that a process joined with setns(2). Its children inherit them. */

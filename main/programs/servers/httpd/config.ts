@@ -163,9 +163,9 @@ class ConfigReader {
     )
   }
 
-  #note({ feature, place }: Unsimulated, instead: string): void {
+  #note({ feature, place }: Unsimulated, instead: string, assumed?: { failsRequests: true }): void {
     if (!this.#noted.has(feature + instead))
-      this.#context.notSimulated(`httpd's ${feature}`, `${instead} (${place})`, { manual })
+      this.#context.notSimulated(`httpd's ${feature}`, `${instead} (${place})`, { manual, assumed })
     this.#noted.add(feature + instead)
   }
 
@@ -174,7 +174,7 @@ class ConfigReader {
   }
 
   #refused(origin: Unsimulated): Unsimulated {
-    this.#note(origin, 'the requests that it covers get status 501')
+    this.#note(origin, 'the requests that it covers get status 501', { failsRequests: true })
     return origin
   }
 

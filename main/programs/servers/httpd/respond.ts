@@ -89,7 +89,10 @@ function respond(server: Server, exchange: ServerExchange, port: number): HttpRe
     return errorPage(403, 'Forbidden', "You don't have permission to access this resource.")
   }
   const refuse = (feature: string, place: string): HttpResponse => {
-    context.notSimulated(feature, `the request gets status 501 (${place})`, { manual })
+    context.notSimulated(feature, `the request gets status 501 (${place})`, {
+      manual,
+      assumed: { failsRequests: true },
+    })
     return errorPage(501, 'Not Implemented', `${escaped(feature)} is not simulated.`)
   }
   const notFound = errorPage(404, 'Not Found', 'The requested URL was not found on this server.')

@@ -12,7 +12,7 @@ import { isFileLog, logPath } from './logs.ts'
 import { proxyUrl } from './proxy.ts'
 import type { Worker } from './request.ts'
 import { readSite, type Site } from './site.ts'
-import { definedVariable, fallbackOf, noteOf, requestsFail, unsimulatedFeature } from './support.ts'
+import { definedVariable, directiveNote, fallbackOf, unsimulatedFeature } from './support.ts'
 import { SiteTls } from './tls.ts'
 import { PeerGroups } from './upstream.ts'
 import { validate, walk } from './validation.ts'
@@ -115,8 +115,7 @@ function parsed(text: string, file: string, global: string, read: ReadFiles): Pa
     if (variable) definitions.set(variable.slice(1).toLowerCase(), directive)
     const feature = unsimulatedFeature(directive)
     if (feature && !fallbackOf(directive)) unsimulated.add(name)
-    if (feature && !noted.has(feature))
-      noted.set(feature, noteOf(feature, fallbackOf(directive) ?? requestsFail, directive))
+    if (feature && !noted.has(feature)) noted.set(feature, directiveNote(feature, directive))
     if (words[0]?.includes('$')) return
     if (name === 'upstream' || (name === 'proxy_pass' && !feature)) backends.push(directive)
     if ((name === 'error_log' || (name === 'access_log' && words[0] !== 'off')) && isFileLog(words[0]!))

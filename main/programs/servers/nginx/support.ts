@@ -1,4 +1,5 @@
 import { NotSimulatedError, type Note } from '../../../kernel/not-simulated.ts'
+import type { ProgramNoteOptions } from '../../../node/runtime/processes/program.ts'
 import type { Directive } from './config.ts'
 
 const names = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/))
@@ -119,19 +120,19 @@ export function unsimulatedFeature({ name, words, block }: Directive): string | 
   return parameter && `"${name}" directive with "${parameter}"`
 }
 
-export const requestsFail = 'the requests that it covers get status 501'
+const requestsFail = 'the requests that it covers get status 501'
 export const notOpened = 'nginx does not listen there'
+
+const definingVariables =
+  names(`ancient_browser ancient_browser_value auth_request_set geo geoip_city geoip_country geoip_org geoip_proxy
+  geoip_proxy_recursive js_set js_var map modern_browser modern_browser_value perl_set secure_link secure_link_md5
+  secure_link_secret split_clients valid_referers`)
 
 const fallbacks: readonly (readonly [instead: string, ReadonlySet<string>])[] = [
   ['requests are balanced by round robin', names('hash ip_hash least_time random sticky')],
   ['nothing is cached', names('proxy_cache proxy_store slice')],
   [notOpened, names('listen mail stream')],
-  [
-    'a request that reads its variable gets status 501',
-    names(`ancient_browser ancient_browser_value auth_request_set geo geoip_city geoip_country geoip_org geoip_proxy
-      geoip_proxy_recursive js_set js_var map modern_browser modern_browser_value perl_set secure_link secure_link_md5
-      secure_link_secret split_clients valid_referers`),
-  ],
+  ['a request that reads its variable gets status 501', definingVariables],
   [
     'it is ignored',
     names(`access_log add_header_inherit add_trailer add_trailer_inherit addition_types auth_delay charset_map
@@ -150,13 +151,22 @@ const fallbacks: readonly (readonly [instead: string, ReadonlySet<string>])[] = 
 /** An upstream's server whose address cannot be found. */
 export const isUnreachable = ({ words }: Directive): boolean => words.some((word) => /^(?:unix:|service=)/.test(word))
 
+/** Such a directive fails requests where its listener or upstream is used. */
+const failsWhereUsed = (directive: Directive): boolean =>
+  directive.name === 'listen'
+    ? directive.words.includes('proxy_protocol')
+    : directive.name === 'server' && isUnreachable(directive)
+
 /** What nginx does in place of a directive that is not simulated. Without one, `coverage.ts` fails its requests. */
 export function fallbackOf(directive: Directive): string | undefined {
-  const { name, words } = directive
-  // Checked where the listener or the upstream is used.
-  if ((name === 'listen' && words.includes('proxy_protocol')) || (name === 'server' && isUnreachable(directive)))
-    return requestsFail
-  return fallbacks.find(([, listed]) => listed.has(name))?.[0]
+  return failsWhereUsed(directive) ? requestsFail : fallbacks.find(([, listed]) => listed.has(directive.name))?.[0]
+}
+
+/** The note for a directive that is not simulated, as the configuration loads. */
+export function directiveNote(feature: string, directive: Directive): Note & ProgramNoteOptions {
+  const fallback = fallbackOf(directive)
+  const failsRequests = !fallback || failsWhereUsed(directive) || definingVariables.has(directive.name)
+  return { ...noteOf(feature, fallback ?? requestsFail, directive), assumed: { failsRequests } }
 }
 
 /** The argument with the variable that a directive defines for the whole configuration. */
