@@ -43,7 +43,7 @@ export function stepReconcile(records: readonly Reconciled[], { spanIds }: StepF
 export function pickedReconcile(record: Reconciled, { write }: WorkItem): { record: Reconciled; object?: string } {
   if (!write) return { record }
   const { action, object } = write
-  const group = record.facts.writes.find((each) => each.action === action && each.objects.includes(object))
+  const group = record.facts.writes.find((each) => each.action === action && each.objects.some((key) => key === object))
   return group ? { record: { ...record, facts: { ...record.facts, writes: [group] } }, object } : { record }
 }
 

@@ -1,7 +1,7 @@
 import { componentDeclarations } from '../../../preload/contract/components.ts'
 import { planPath } from '../../../preload/contract/study.ts'
 import type { ViewName } from '../../../preload/contract/views.ts'
-import { numberedPaths, paths } from '../../map/canvas/paths.ts'
+import { numberedPaths, paths, type PathId } from '../../map/canvas/paths.ts'
 import { isOffered } from '../../shared/bridge/availability.ts'
 import type { PaletteEntry } from '../../shared/design/palette-entry.ts'
 import { phrased, phrasings } from '../../shared/search/phrasings.ts'
@@ -68,6 +68,8 @@ export function tabEntries(): PaletteEntry[] {
   })
 }
 
+const pathTerms = (path: (typeof paths)[PathId]): string[] => ('foundBy' in path ? termsOf(path.foundBy) : [])
+
 /** The map's connections between components. */
 export function connectionEntries(): PaletteEntry[] {
   if (!isOffered('observe.machinery')) return []
@@ -78,7 +80,7 @@ export function connectionEntries(): PaletteEntry[] {
     hint: 'connection on the map',
     minor: true,
     document: phrased('connection'),
-    subject: termsOf('foundBy' in paths[id] ? paths[id].foundBy : ''),
+    subject: pathTerms(paths[id]),
     detail: paths[id].purpose,
     icon: availableViews()[0]!.icon,
     run: () => navigation.go('map', 'path', id),
