@@ -39,7 +39,7 @@ const web = (replicas: number): Deployment =>
   }) as Deployment
 
 function booted(seed = 1): Promise<SimulatedLab> {
-  return bootedLab({ spec: haSpec('ha', seed) })
+  return bootedLab({ spec: haSpec('ha', seed), keepsHistory: false })
 }
 
 /** Like `lab.until`, but retries requests that fail because a server died. */
