@@ -39,6 +39,9 @@ const givens: readonly (readonly [RegExp, string])[] = [
     /\bweb\b/,
     'kubectl apply -f web.yaml; kubectl create service clusterip web --tcp=80 --dry-run=client -o yaml | sed "s/name: \\"80\\"/name: http/" | kubectl create -f -',
   ],
+  [/revision/, 'kubectl rollout status deploy/web; kubectl set env deploy/web A=b'],
+  [/rollout undo deployment\/web$/m, 'kubectl rollout status deploy/web; kubectl set env deploy/web A=b'],
+  [/rollout resume/, 'kubectl rollout pause deploy/web'],
   [/\bfront\b/, 'kubectl apply -f front.yaml'],
   [/\bagent\b/, workload('DaemonSet', 'agent')],
   [/\bdb\b/, workload('StatefulSet', 'db')],
@@ -58,16 +61,8 @@ const givens: readonly (readonly [RegExp, string])[] = [
     `kubectl config set-cluster staging --server=https://staging.example; kubectl config set-credentials ana
     kubectl config set-context staging --cluster=staging --user=ana --namespace=shop`,
   ],
-  // The waits come last, so that a page's pods start side by side.
-  [/\bweb\b/, 'kubectl rollout status deploy/web'],
-  [/revision|rollout undo deployment\/web$/m, 'kubectl set env deploy/web A=b; kubectl rollout status deploy/web'],
-  [/rollout resume/, 'kubectl rollout pause deploy/web'],
-  [/\bfront\b/, 'kubectl wait --for=condition=Ready pod/front'],
-  [/\bagent\b/, 'kubectl rollout status daemonset/agent'],
-  [/\bdb\b/, 'kubectl rollout status statefulset/db'],
-  [/\bconsole\b/, 'kubectl wait --for=condition=Ready pod/console'],
-  [/\bcrashing\b/, 'sleep 25'],
-  [/top pod/, 'sleep 70'],
+  [/\b(?:web|front|db|agent|console)\b/, 'sleep 25'],
+  [/top pod/, 'sleep 45'],
 ]
 
 /** For examples that wait for the user: the keys that end them. */
@@ -97,7 +92,7 @@ async function prepare(script: string): Promise<void> {
 }
 
 beforeAll(async () => {
-  lab = await bootedLab({ workers: 2, keepsHistory: false })
+  lab = await bootedLab({ workers: 2 })
   lab.cluster.observer.close()
   await prepare(sharedScript)
   return () => lab.cluster.stop()
