@@ -17,6 +17,8 @@ export interface WorkItem {
   readonly note?: string | undefined
   /** Set for one write of a reconcile. `object` is a key. */
   readonly write?: { readonly action: WriteGroup['action']; readonly object: string } | undefined
+  /** Set if the scheduler chose a node. `pod` is `namespace/name`. */
+  readonly placement?: { readonly pod: string; readonly node: string } | undefined
   /** The record that the picture shows for it. */
   readonly pick: RecordPick
   readonly time: number

@@ -53,7 +53,7 @@ export function isPodActive(pod: Pod): boolean {
 
 export const mirrorAnnotation = 'kubernetes.io/config.mirror'
 
-export function isMirrorPod({ metadata }: KubeObject): boolean {
+export function isMirrorPod({ metadata }: { readonly metadata: Pick<KubeObject['metadata'], 'annotations'> }): boolean {
   return metadata.annotations?.[mirrorAnnotation] !== undefined
 }
 

@@ -1,10 +1,7 @@
 import { computed, reactive, watch } from 'vue'
-import { keyOf } from '../../../main/api/machinery/object.ts'
-import { isSystemNamespace } from '../../../main/api/machinery/system-namespace.ts'
 import { machineOf } from '../../../preload/contract/process-id.ts'
 import type { Decision } from '../../../preload/contract/topics/scheduler.ts'
 import type { WorkItem } from '../../../preload/contract/work.ts'
-import { useCluster } from '../../shared/stores/cluster.ts'
 import { useDebugger } from '../../shared/stores/debugger.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useRecords, type Part } from '../../shared/stores/part.ts'
@@ -37,7 +34,6 @@ export interface ShownDecision {
 
 /** The decision in the route, else the user's pick, the story's step, a held scheduler's step, or the subject's. */
 export function useDecision(part: Part<'decision'>, logged: () => readonly Decision[]): ShownDecision {
-  const cluster = useCluster()
   const debug = useDebugger()
   const navigation = useNavigation()
   const player = usePlayer()
@@ -80,12 +76,6 @@ export function useDecision(part: Part<'decision'>, logged: () => readonly Decis
 
   const groups = computed(() => work.done?.groups ?? [])
   const isSystemWork = computed(() => groups.value.every(({ isRoutine }) => isRoutine))
-  /** An item's label leaves out the default namespace, and a system pod's. */
-  function podOf({ label }: WorkItem): string {
-    if (!isSystemWork.value) return label.includes('/') ? label : `default/${label}`
-    const pod = cluster.pods.find(({ metadata }) => metadata.name === label && isSystemNamespace(metadata.namespace!))
-    return pod ? keyOf(pod) : `kube-system/${label}`
-  }
   const ownAttempts = computed(() => attempts.value.filter(({ process }) => process === record.value?.process))
   const placed = computed(() => {
     if (!record.value || routed.value) return []
@@ -93,11 +83,11 @@ export function useDecision(part: Part<'decision'>, logged: () => readonly Decis
     return ownAttempts.value.flatMap((item) => {
       // A decision's key begins with the pod's UID.
       const uid = item.pick.key.split(' ')[0]!
-      return item.note && item.time <= until ? { pod: podOf(item), uid, node: item.note.replace('→ ', ''), item } : []
+      return item.placement && item.time <= until ? { ...item.placement, uid, item } : []
     })
   })
   const placedCount = computed(() => {
-    const group = groups.value.find(({ isRoutine, items }) => isRoutine === isSystemWork.value && items[0]?.note)
+    const group = groups.value.find(({ isRoutine, items }) => isRoutine === isSystemWork.value && items[0]?.placement)
     const isShared = ownAttempts.value.length < attempts.value.length
     return isOwnStep.value || isShared || placed.value.length === 0 ? placed.value.length : (group?.count ?? 0)
   })

@@ -14,7 +14,7 @@ import { factsOf, type StoredRecord } from '../../observer/history/record-store.
 import { componentOf } from '../read/actors.ts'
 
 /** One thing that a record says its component did. */
-export interface Deed extends Pick<WorkItem, 'label' | 'note' | 'write'> {
+export interface Deed extends Pick<WorkItem, 'label' | 'note' | 'write' | 'placement'> {
   /** The words for a group of such deeds. Without them it only empties its slot, as a successful retry does. */
   readonly title: ((group: readonly Deed[]) => string) | undefined
   /** Of a group's deeds with one id, the last counts. By default it is the record's key. */
@@ -93,7 +93,7 @@ const scheduler: Readers = {
     const slot = pod
     if (outcome === 'unschedulable') return [podDeed('Found no node for # pod', pod, { slot, failed: true })]
     if (outcome === 'error') return [podDeed('Failed to place # pod', pod, { slot, failed: true })]
-    return [podDeed('Chose a node for # pod', pod, { slot, note: `→ ${node}` })]
+    return [podDeed('Chose a node for # pod', pod, { slot, note: `→ ${node}`, placement: { pod, node } })]
   },
 }
 

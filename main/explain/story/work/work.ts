@@ -32,12 +32,12 @@ export function workOf(history: History, { component, subject, at }: WorkQuery):
   const lastStages = new Map(all.map((each) => [stageKey(each), recordId(each.record)]))
 
   function itemOf(done: Done): WorkItem {
-    const { label, note, write, record } = done
+    const { label, note, write, placement, record } = done
     const { kind, key, serial, time, process } = record
     const isNewest = newest.get(recordId(record)) === record
     const isIntermediate = !isNewest || lastStages.get(stageKey(done)) !== recordId(record)
     const pick = { kind, key, serial: isNewest ? undefined : serial }
-    return { label, note, write, pick, time, process, isIntermediate }
+    return { label, note, write, placement, pick, time, process, isIntermediate }
   }
   function groupOf(deeds: readonly Done[]): WorkGroup {
     const distinct = lastOfEach(deeds, ({ id, record }) => id ?? record.key)

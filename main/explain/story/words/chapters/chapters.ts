@@ -1,5 +1,5 @@
 /** Makes a story's chapters from its sections, in the room that the panel has. */
-import type { Chapter } from '../../../../../preload/contract/story.ts'
+import type { Chapter, StoryStep } from '../../../../../preload/contract/story.ts'
 import { sentencesOf, wordCount } from '../../../../text/sentences.ts'
 import { joined, prose, type Prose } from '../../../../text/marked-text.ts'
 import { memo } from '../../../objects/memo.ts'
@@ -150,6 +150,14 @@ function limitedTo(limit: number, drafts: readonly Draft[]): readonly Draft[] {
   return limitedTo(limit, drafts.toSpliced(shortest.index, 2, merged(shortest.first, shortest.next)))
 }
 
+/** Tells whether a step is about an exit that the chapter ends by starting the container again. */
+function isRestarted({ type, about }: StoryStep, steps: Draft['steps']): boolean {
+  if (type !== 'exited' && type !== 'decided') return false
+  const own = steps.map(({ step }) => step).filter((each) => each.about.some((key) => about.includes(key)))
+  const exit = own.findLastIndex((each) => each.type === 'exited')
+  return exit >= 0 && own.slice(exit).some(({ variant, failed }) => variant === 'StartContainer' && !failed)
+}
+
 /** `earliest` is the previous chapter's time, because a chapter never begins before the one in front of it. */
 function chapterOf({ section, steps, lines }: Draft, earliest: number, { start, hasDeltas }: ChapterOptions): Chapter {
   const { parts, isRepetition } = section
@@ -175,7 +183,7 @@ function chapterOf({ section, steps, lines }: Draft, earliest: number, { start, 
     time,
     offsetMs: time - start,
     until: Math.max(time, ...shown.map(({ step }) => step.until)),
-    failed: (leading.length > 0 ? leading : shown).some(({ step }) => step.failed),
+    failed: (leading.length > 0 ? leading : shown).some(({ step }) => step.failed && !isRestarted(step, steps)),
     isDiagnosis: lines.length > 0 ? lines.some(({ isDiagnosis }) => isDiagnosis) : main.step.isDiagnosis,
     hops: distinctHops([...shown, ...consequences].flatMap(({ step }) => step.hops)),
     ...(nearestRule && { nearestRule }),
