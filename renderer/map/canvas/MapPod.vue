@@ -120,7 +120,7 @@ const containers = computed(() => {
 const label = computed(
   () =>
     `Pod ${props.pod.metadata.namespace}/${name.value}: ${health.value.sentence}` +
-    (restarts.value > 0 ? ` It has had ${counted(restarts.value, 'restart')}.` : '') +
+    (restarts.value > 0 ? ` (${counted(restarts.value, 'restart')})` : '') +
     (props.revision ? ` Revision ${props.revision.number} (${props.revision.age}).` : '') +
     (props.load ? ` It gets ${loadText(props.load)}.` : '') +
     (followed.value ? ' It is part of what you follow.' : '') +

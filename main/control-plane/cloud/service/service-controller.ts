@@ -204,7 +204,7 @@ class ServiceController {
       this.#put(
         service,
         request,
-        prose`Service ${code(name)} ${isUpdate ? 'changed' : prose`has the type ${code('LoadBalancer')} and needs an address from the cloud`}`,
+        prose`Service ${code(name)} ${isUpdate ? 'changed' : 'asked for a load balancer'}`,
         isUpdate,
       ),
     )

@@ -21,9 +21,11 @@ function exitSentence({ container, exitCode, isOomKilled, memoryLimit }: ValuesO
 
 function containerExited(values: ValuesOf<'container-exited'>): Prose {
   const { restartPolicy, isRestarted } = values
-  const rule = restartPolicy ? prose`its ${code('restartPolicy')} is ${code(restartPolicy)}` : 'a restart rule matches'
-  const result = isRestarted ? 'decides to restart it in the same pod' : 'does not restart it'
-  return prose`${exitSentence(values)} The kubelet notices this and ${result}, because ${rule}.`
+  const rule = restartPolicy
+    ? prose`Its ${code('restartPolicy')} is ${code(restartPolicy)}`
+    : 'One of its restart rules matches'
+  const result = isRestarted ? 'restarts it in the same pod' : 'does not restart it'
+  return prose`${exitSentence(values)} ${rule}, so the kubelet ${result}.`
 }
 
 function probeKills({ probe, container, failure, threshold }: ValuesOf<'probe-kills'>): Prose {

@@ -5,9 +5,10 @@ import { objectKeyOf } from '../../../../api/machinery/component-record.ts'
 import { code, namesIn, prose, withFullStop, type Prose } from '../../../../text/marked-text.ts'
 import { sentencesOf } from '../../../../text/sentences.ts'
 import { isOf, objectOf, type ActOf, type StoryEvent } from '../../acts/event.ts'
-import { messageText, who } from '../../acts/phrases.ts'
+import { messageText } from '../../acts/phrases.ts'
 import { refusalText } from '../../acts/requests.ts'
 import { isDiagnosis, wordsOf, wordsOfOne } from '../../acts/table.ts'
+import { placementText } from '../../acts/writes.ts'
 import type { Entry } from '../../outcome/entries.ts'
 import { isPodDeletion, isReplacement } from '../../outcome/explanation.ts'
 import type { StoryOutcome } from '../../outcome/story-outcome.ts'
@@ -87,9 +88,9 @@ function groupWords(shown: StoryEvent, events: readonly StoryEvent[]): { full: P
 export function eventReasons(event: StoryEvent | undefined, among: readonly StoryEvent[] = []): Reason[] {
   if (!event) return []
   if (event.act.type === 'bound') {
-    // Without the chosen node, the nodes that were ruled out would read as a fault.
-    const chose = prose`${who(event.actor)} chose ${code(event.act.node)} for Pod ${code(event.subject)}.`
-    return [{ text: event.rules ? prose`${chose} The pod ${event.rules}.` : chose, event }]
+    // A workload's heading does not say that this pod has a node, so the nodes that were ruled out would read as a fault.
+    const placed = prose`Pod ${code(event.subject)} was placed on ${code(event.act.node)}. It ${event.rules}.`
+    return [{ text: event.rules && event.write?.owner ? placed : placementText({ events: [event] }), event }]
   }
   const source = { event, isDiagnosis: isDiagnosis(event) }
   if (isOf('rejected')(event)) return [{ ...source, text: refusalSentences(event) }]
