@@ -28,6 +28,7 @@ import { routingState } from './routes/route-index.ts'
 import { testRoute, type DrawCall } from './routes/route-test.ts'
 import { Run } from './run.ts'
 import type { Scoring } from './score.ts'
+import type { Outcome } from './summary.ts'
 import { invalid, planFor } from './targets.ts'
 import { callRecorder, type Ledger } from './failing-calls.ts'
 
@@ -51,6 +52,8 @@ export class LiveTraffic {
   readonly outside: NetworkStack
   readonly objects: ClusterObjects
   readonly backends: Backends
+  /** Each is told of every request that a run counts. It must only read. */
+  readonly outcomeListeners = new Set<(id: number, outcome: Outcome, sentAt: number) => void>()
   readonly #runs = new Map<number, Run>()
   #lastId = 0
   #scored: Run | undefined
@@ -208,7 +211,10 @@ export class LiveTraffic {
     const dnsAddress =
       objects.get<Service>(serviceKind, 'kube-system', 'kube-dns')?.spec?.clusterIP ?? options.spec.dnsAddress
     const record = callRecorder(observer.evidence.ledger, id, request, plan)
-    const sender = { plan, backends: this.backends, dnsAddress, random, scoring, record }
+    const onOutcome = (outcome: Outcome, sentAt: number): void => {
+      for (const listener of this.outcomeListeners) listener(id, outcome, sentAt)
+    }
+    const sender = { plan, backends: this.backends, dnsAddress, random, scoring, record, onOutcome }
     const run = new Run(kernel, id, request.target, request.rate, sender, clients)
     this.#runs.set(id, run)
     if (scoring) this.#scored = run

@@ -2,29 +2,27 @@
 import type { Cluster } from '../../../main/cluster/cluster.ts'
 
 interface SentRequest {
+  readonly run: number
+  readonly sentAt: number
   readonly failed: boolean
 }
 
-/** A time of sending is worked out from a rate, and so is not exact to the last digit. */
+/** A time of sending is worked out from a latency, and so is not exact to the last digit. */
 const roundingMs = 0.01
 
-/** The requests of live traffic that have ended, one by one. */
+/** Every request of live traffic that has ended. What the runs keep for stories is not involved. */
 export class RequestHistory {
-  readonly #load: Cluster['load']
+  readonly #requests: SentRequest[] = []
 
   constructor({ load }: Cluster) {
-    this.#load = load
+    load.outcomeListeners.add((run, { failure }, sentAt) => this.#requests.push({ run, sentAt, failed: !!failure }))
   }
 
   /** Lists the requests that a run sent in [from, until), oldest first. */
   sentIn(id: number, from: number, until: number): SentRequest[] {
-    const traffic = this.#load.sentDuring(from, until).find(({ run }) => run.id === id)
-    if (!traffic) throw new Error(`There is no traffic run ${id}.`)
-    return traffic
-      .sentIn(from - roundingMs, until - roundingMs)
-      .flatMap(({ count, result }) =>
-        result === 'open' ? [] : Array.from({ length: count }, () => ({ failed: result === 'failed' })),
-      )
+    return this.#requests
+      .filter(({ run, sentAt }) => run === id && sentAt >= from - roundingMs && sentAt < until - roundingMs)
+      .sort((a, b) => a.sentAt - b.sentAt)
   }
 }
 
