@@ -5,7 +5,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { drill } from '../../../main/lab/lessons/format/drill.ts'
 import type { Bridge } from '../../../preload/contract/bridge.ts'
 import { runInSequence } from '../../support/sequence.ts'
-import { connectBridge } from '../support/bridge-client.ts'
+import { until } from '../../support/until.ts'
+import { connectBridge, firstEvent } from '../support/bridge-client.ts'
 import { axeViolations } from '../support/accessibility.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { orrery, startLab, type LabProcess } from '../support/lab-process.ts'
@@ -80,6 +81,10 @@ test('the first tour lesson can be completed', async () => {
 test("a repair's setup and checks leave no user traces", async () => {
   await page.emulateMedia({ colorScheme: 'light' })
   await button(/^\d+\. The shop refuses connections/).click()
+  await until('the repair is set up', 120_000, async () => {
+    const state = await firstEvent(bridge, 'lesson.state', null)
+    return state?.id === 'repairs/service-selector' && state.phase === 'ready'
+  })
   await panel().getByRole('img', { name: 'Not yet' }).first().waitFor()
   await page.getByRole('main', { name: 'Map' }).waitFor()
   expect(
