@@ -47,7 +47,7 @@ function causeOf(refusal: Failures['admission'], namespace: string, message: str
     }
     case 'pod-security':
       return [
-        prose`it breaks the Pod Security level ${code(refusal.level)} of namespace ${code(namespace)} (${proseList(refusal.checks)})`,
+        prose`it breaks Pod Security level ${code(refusal.level)} of namespace ${code(namespace)} (${proseList(refusal.checks)})`,
         [`Namespace//${namespace}`],
       ]
     case 'missing-object':
