@@ -39,7 +39,7 @@ function endOf({ until, steps }: Chapter): number {
   return Math.max(until, ...calls.map((step) => step.until))
 }
 
-const isStart = ({ type, variant, failed }: StoryStep): boolean =>
+export const startsContainer = ({ type, variant, failed }: StoryStep): boolean =>
   type === 'called' && variant === 'StartContainer' && !failed
 const isReport = ({ type }: StoryStep): boolean => ['phase', 'exited', 'waiting', 'terminating'].includes(type)
 
@@ -50,10 +50,14 @@ const isReport = ({ type }: StoryStep): boolean => ['phase', 'exited', 'waiting'
 function startedPods(told: readonly StoryStep[], untold: readonly StoryStep[]): ObjectKey[] {
   const lastOf = (steps: readonly StoryStep[]): Map<ObjectKey, StoryStep> =>
     new Map(
-      steps.filter((step) => isStart(step) || isReport(step)).flatMap((step) => step.about.map((key) => [key, step])),
+      steps
+        .filter((step) => startsContainer(step) || isReport(step))
+        .flatMap((step) => step.about.map((key) => [key, step])),
     )
   const next = lastOf(untold.toReversed())
-  return [...lastOf(told)].flatMap(([key, step]) => (isStart(step) && next.get(key)?.variant === 'Ready' ? key : []))
+  return [...lastOf(told)].flatMap(([key, step]) =>
+    startsContainer(step) && next.get(key)?.variant === 'Ready' ? key : [],
+  )
 }
 
 /** Finds the moment after `chapters[index]`, or after one of its steps. Other chapters, as under Also, follow the clock. */

@@ -1,8 +1,9 @@
+import { startsContainer } from '../../../preload/contract/story-moment.ts'
 import type { Chapter, StoryStep } from '../../../preload/contract/story.ts'
 import type { ObjectKey } from '../../../preload/contract/topics/records.ts'
 
-const isRecovery = ({ type, variant, failed }: StoryStep): boolean =>
-  !failed && (variant === 'StartContainer' || (type === 'phase' && variant !== 'not ready'))
+const isRecovery = (step: StoryStep): boolean =>
+  startsContainer(step) || (!step.failed && step.type === 'phase' && step.variant !== 'not ready')
 
 /**
  * Says whether the story has told of an exit in a pod as trouble, and of no recovery since. An exit is trouble,

@@ -1,4 +1,5 @@
 /** Makes a story's chapters from its sections, in the room that the panel has. */
+import { startsContainer } from '../../../../../preload/contract/story-moment.ts'
 import type { Chapter, StoryStep } from '../../../../../preload/contract/story.ts'
 import { sentencesOf, wordCount } from '../../../../text/sentences.ts'
 import { joined, prose, type Prose } from '../../../../text/marked-text.ts'
@@ -155,7 +156,7 @@ function isRestarted({ type, about }: StoryStep, steps: Draft['steps']): boolean
   if (type !== 'exited' && type !== 'decided') return false
   const own = steps.map(({ step }) => step).filter((each) => each.about.some((key) => about.includes(key)))
   const exit = own.findLastIndex((each) => each.type === 'exited')
-  return exit >= 0 && own.slice(exit).some(({ variant, failed }) => variant === 'StartContainer' && !failed)
+  return exit >= 0 && own.slice(exit).some(startsContainer)
 }
 
 /** `earliest` is the previous chapter's time, because a chapter never begins before the one in front of it. */
