@@ -99,7 +99,9 @@ function putBack(confirmed: Confirmed): void {
     >
       <p>This erases the lab’s cluster, with its orders and everything that you added, and installs the shop again.</p>
       <template v-if="editedFiles.length > 0">
-        <p>It also discards your edits in <code class="fact">~/workspace/shop</code>:</p>
+        <p>
+          It also discards these files in <code class="fact">~/workspace/shop</code>, which differ from the original:
+        </p>
         <ul>
           <li v-for="file in editedFiles.slice(0, namedFilesMax)" :key="file" class="fact">{{ file }}</li>
         </ul>

@@ -50,6 +50,15 @@ const checks: Record<string, (suggestion: (typeof suggestions)[number]) => Promi
     expect(Number(port)).toBe(page!.port)
     expect(await ok(`${curl}/checkout -d product=chart`)).toContain('Star chart, €12')
     await fails(`${curl}/orders -d product=comet`)
+    const requests = async (service: string): Promise<string[]> =>
+      (await ok(`kubectl -n shop logs -l app=${service} --tail=-1`)).match(/(?<=^\S+:\d+ )\w+ \/\S* \d+(?= \d+ms$)/gm)!
+    const [storefront, orders] = [await requests('storefront'), await requests('orders')]
+    expect(storefront.filter((line) => /checkout|400|healthz/.test(line)).sort()).toEqual([
+      'POST /checkout 201',
+      'POST /orders 400',
+    ])
+    expect(orders.filter((line) => line !== 'POST /orders 201')).toEqual(['POST /orders 400'])
+    expect(await requests('catalogue')).toContain('GET /products 200')
   },
   async order({ command }) {
     const placed = /{.*}/.exec(await type(command!))![0]
@@ -84,7 +93,7 @@ const checks: Record<string, (suggestion: (typeof suggestions)[number]) => Promi
     await ok('sleep 30')
     expect(await type(order)).toContain('"number"')
     expect(lastChapters().filter(({ failed }) => failed)).toMatchObject([{ about: ['Service/shop/cache'] }])
-    expect(await ok('kubectl -n shop logs -l app=catalogue')).toContain('without the cache')
+    expect(await ok('kubectl -n shop logs -l app=catalogue --tail=-1')).toContain('without the cache')
     expect(await shop.failedVisits('1m')).toEqual([])
   },
   async database(suggestion) {

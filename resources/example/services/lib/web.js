@@ -17,6 +17,8 @@ function serve(routes) {
   const server = http.createServer(async (request, response) => {
     // The probes ask only about this process. If they checked the database, its failure would take every pod out.
     if (request.url === '/healthz') return response.end('ok\n')
+    const started = Date.now()
+    const client = `${request.socket.remoteAddress}:${request.socket.remotePort}`
     const name = `${request.method} ${request.url.split('?')[0]}`
     let answer = json(404, { error: 'There is no such page' })
     try {
@@ -26,6 +28,8 @@ function serve(routes) {
       answer = json(503, { error: error.message })
     }
     response.writeHead(answer.status, { 'content-type': answer.type }).end(answer.body)
+    // One line for each request, which `kubectl logs` shows. The probes above would drown them, so they get none.
+    console.log(`${client} ${name} ${answer.status} ${Date.now() - started}ms`)
   })
   server.listen(8080, () => console.log('Listening on port 8080'))
   // Kubernetes sends SIGTERM to stop a pod. The server finishes its requests, and then exits.
