@@ -119,7 +119,7 @@ function chooseVersion({ write: made, revision }: KeyVersion): void {
 }
 function switchSide(): void {
   const next = !showsMembers.value
-  if (decision.value && work.picked) work.backToNow()
+  if (decision.value && work.picked) work.unpick()
   wantsMembers.value = next
 }
 

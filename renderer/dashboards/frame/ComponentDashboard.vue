@@ -13,7 +13,6 @@ import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePictureParts } from '../../shared/stores/picture-parts.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
-import { useWork } from '../../shared/stores/work.ts'
 import ConfigurationTab from '../health/ConfigurationTab.vue'
 import { earlySuggestions } from '../health/early-suggestions.ts'
 import FailurePanel from '../health/FailurePanel.vue'
@@ -25,7 +24,6 @@ import OtherWorker from './OtherWorker.vue'
 import PictureView from './PictureView.vue'
 import type { Suggestion } from './suggestion.ts'
 import type { InstanceChoice } from './use-instance.ts'
-import { workSections } from './work-menu.ts'
 
 /** The frame of a component's dashboard. The default slot is its picture, and each tab has a slot named by its id. */
 const props = defineProps<{
@@ -44,7 +42,6 @@ const navigation = useNavigation()
 const parts = usePictureParts()
 const subject = useSubject()
 const terminals = useTerminals()
-const work = useWork()
 const overview: ViewTab = { id: 'overview', title: 'Overview' }
 const commonTabs: Readonly<Record<string, Component>> = {
   log: LogTab,
@@ -79,11 +76,7 @@ const offered = computed(() => {
   const suggestions = canTry ? (early.value ?? props.suggestions) : []
   return suggestions.map(({ label, command }) => ({ title: label, command, run: () => terminals.type(command) }))
 })
-const sections = computed(() => [
-  { heading: 'Try it', actions: offered.value },
-  // The list could answer a lesson's open question.
-  ...(work.done && !subject.offered.isWithheld ? workSections(work.done, work.pick) : []),
-])
+const sections = computed(() => [{ heading: 'Try it', actions: offered.value }])
 </script>
 
 <template>
@@ -100,7 +93,7 @@ const sections = computed(() => [
         <StateMark mark="unknown" :size="10" />health not recorded at this time
       </span>
       <span v-if="chosen" class="state second">
-        <template v-if="components.isRecorded">
+        <template v-if="components.isRecorded && (isHealthy || !instance.isAll)">
           <StateMark :mark="isHealthy ? 'running' : 'failed'" :size="10" />
           <span>{{ isStandby ? 'standby' : chosen.summary }}</span>
         </template>

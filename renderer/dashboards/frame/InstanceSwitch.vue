@@ -2,37 +2,51 @@
 import { computed } from 'vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import { useNavigation } from '../../shared/stores/navigation.ts'
-import type { InstanceChoice } from './use-instance.ts'
+import { useSubject } from '../../shared/stores/subject.ts'
+import { useWork } from '../../shared/stores/work.ts'
+import { allNodes, type InstanceChoice } from './use-instance.ts'
 
-/** Chooses one of a component's instances, and says which leads and how many others are unhealthy. */
+/** Chooses one of a component's instances or all nodes, and says which leads and how many others are unhealthy. */
 const props = defineProps<{ instance: InstanceChoice }>()
 const navigation = useNavigation()
-const failing = computed(() =>
-  props.instance.all.filter((each) => each.state !== 'running' && each !== props.instance.chosen),
-)
-const choose = (on: string): void => navigation.adjust({ on, path: [] })
+const subject = useSubject()
+const work = useWork()
+const shown = computed(() => (props.instance.isAll ? undefined : props.instance.chosen))
+const failing = computed(() => props.instance.all.filter((each) => each.state !== 'running' && each !== shown.value))
+
+function choose(on: string): void {
+  if (on !== allNodes) return navigation.adjust({ on, path: [] })
+  // Only the picture of the present can show all nodes.
+  if (!work.isIdle) subject.showNow()
+  navigation.adjust({ on, path: [], tab: undefined })
+}
 </script>
 
 <template>
   <select
     class="field fact"
+    :class="{ fitted: !instance.offersAll }"
     aria-label="Instance"
-    :value="instance.chosen?.name"
+    :value="shown?.name ?? allNodes"
     @change="choose(($event.target as HTMLSelectElement).value)"
   >
+    <option v-if="instance.offersAll" :value="allNodes">all nodes</option>
     <option v-for="each in instance.all" :key="each.name" :value="each.name">
       {{ each.name }}{{ each === instance.leader ? ' · leader' : ''
-      }}{{ each.state === 'running' || each === instance.chosen ? '' : ` · ${each.summary}` }}
+      }}{{ each.state === 'running' || each === shown ? '' : ` · ${each.summary}` }}
     </option>
   </select>
   <span v-if="failing.length > 0" class="others" :title="failing.map(({ name }) => name).join(', ')">
-    <StateMark mark="failed" :size="10" />{{ failing.length }} other failing
+    <StateMark mark="failed" :size="10" />{{ failing.length }} {{ shown ? 'other failing' : 'failing' }}
   </span>
 </template>
 
 <style scoped>
 select {
   max-width: 240px;
+}
+/* Otherwise a tab would change its width, as it goes from all nodes to one. */
+.fitted {
   field-sizing: content;
 }
 .others {

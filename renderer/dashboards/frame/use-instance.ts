@@ -4,19 +4,27 @@ import { useComponents, type ComponentInstance } from '../../shared/stores/compo
 import { useLeader } from '../../shared/stores/leader.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
+import { useWork } from '../../shared/stores/work.ts'
+
+/** Stands for every node in a route's `on`. */
+export const allNodes = 'all'
 
 /** The instance that a dashboard shows. Reactive, so do not destructure it. */
 export interface InstanceChoice {
   readonly component: ComponentName
   readonly all: readonly ComponentInstance[]
   readonly chosen: ComponentInstance | undefined
+  /** It runs on several nodes, which its picture of the present can show together. */
+  readonly offersAll: boolean
+  /** The picture shows the present on all nodes. Work and the tabs are of one node, which is `chosen`. */
+  readonly isAll: boolean
   readonly processId: string | undefined
   readonly leader: ComponentInstance | undefined
   /** The machine of the replica that did the work in the picture. No other replica may show that work as its own. */
   readonly workedOn: string | undefined
 }
 
-/** Each function gives an instance's name. */
+/** A function that gives text gives an instance's name. */
 export interface InstanceOptions {
   /** One that the route's path names. */
   readonly routed?: () => string | undefined
@@ -28,6 +36,8 @@ export interface InstanceOptions {
   readonly worked?: () => string | undefined
   /** The leader of a component that does not elect one through a Lease. */
   readonly leader?: () => string | undefined
+  /** Only for a component that runs on every node: whether to show them all if the route names none. */
+  readonly opensOnAll?: () => boolean
 }
 
 /**
@@ -38,6 +48,7 @@ export function useInstance(component: ComponentName, options: InstanceOptions =
   const components = useComponents()
   const navigation = useNavigation()
   const subject = useSubject()
+  const work = useWork()
   const { process, electsLeader } = componentDeclarations[component]
   const leaseHolder = electsLeader ? useLeader(process) : undefined
   const all = computed(() => components.instancesOf(component))
@@ -60,5 +71,13 @@ export function useInstance(component: ComponentName, options: InstanceOptions =
       usual
     )
   })
-  return reactive({ component, all, chosen, leader, workedOn, processId: computed(() => chosen.value?.processId) })
+  const offersAll = computed(() => options.opensOnAll !== undefined && all.value.length > 1)
+  const isAll = computed(() => {
+    const { on, tab = 'overview' } = navigation.place
+    if (!offersAll.value || tab !== 'overview' || !work.isIdle) return false
+    if (on) return on === allNodes && !named(on)
+    return !options.routed?.() && chosen.value?.state === 'running' && options.opensOnAll!()
+  })
+  const processId = computed(() => chosen.value?.processId)
+  return reactive({ component, all, chosen, offersAll, isAll, leader, workedOn, processId })
 }

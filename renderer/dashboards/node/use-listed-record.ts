@@ -6,7 +6,7 @@ import { useWork } from '../../shared/stores/work.ts'
 
 /**
  * Holds a record that the user chose in a tab's list. It may be no work for their last command, so the window follows
- * the record's object. The choice ends when the window follows something else.
+ * the record's object. The choice ends when the window follows something else, or shows Now.
  */
 export function useListedRecord<R extends Pick<HistoryRecord, 'objects'>>(): WritableComputedRef<R | undefined> {
   const navigation = useNavigation()
@@ -19,6 +19,7 @@ export function useListedRecord<R extends Pick<HistoryRecord, 'objects'>>(): Wri
       if (follow !== chosen.value?.objects[0] || step !== undefined || picked) chosen.value = undefined
     },
   )
+  subject.$onAction(({ name }) => name === 'showNow' && (chosen.value = undefined))
   return computed({
     get: () => chosen.value,
     set(record) {

@@ -5,13 +5,14 @@ import type { NodeComponent } from '../../../preload/contract/topics/node-networ
 import type { RecordKind } from '../../../preload/contract/topics/records.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useDebugger } from '../../shared/stores/debugger.ts'
-import { useNavigation } from '../../shared/stores/navigation.ts'
+import { useLesson } from '../../shared/stores/lessons.ts'
+import { placeOf, useNavigation } from '../../shared/stores/navigation.ts'
 import { machineOf } from '../../../preload/contract/process-id.ts'
 import type { Part } from '../../shared/stores/part.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
 import { useWork } from '../../shared/stores/work.ts'
-import { useInstance, type InstanceChoice } from '../frame/use-instance.ts'
+import { allNodes, useInstance, type InstanceChoice } from '../frame/use-instance.ts'
 import { useIsWork } from './use-is-work.ts'
 
 export interface NodeInstance {
@@ -45,21 +46,24 @@ const useChosenNode = defineStore('chosen-node', () => ({
 /**
  * A node component's instance. The node dashboards agree on it: the node that the user chose, else the one where this
  * component worked on the subject, else the one with most of the user's pods. A held instance goes
- * before the last command's.
+ * before the last command's. The kubelet's present is of all nodes, unless one was asked for.
  */
 export function useNodeInstance(component: NodeComponent, part: NodePart): NodeInstance {
   const navigation = useNavigation()
   const debug = useDebugger()
   const player = usePlayer()
   const cluster = useCluster()
+  const lesson = useLesson()
+  const subject = useSubject()
   const work = useWork()
   const shared = useChosenNode()
   const routed = (): string | undefined => navigation.place.path[0]
+  const asked = computed(() => navigation.place.on ?? routed())
   watch(
-    () => navigation.place.on ?? routed(),
+    asked,
     (node) => {
-      if (node) shared.choice = { node, position: part.position }
-      else if (work.picked) shared.choice = undefined
+      if (node && node !== allNodes) shared.choice = { node, position: part.position }
+      else if (node || work.picked) shared.choice = undefined
     },
     { immediate: true },
   )
@@ -77,11 +81,21 @@ export function useNodeInstance(component: NodeComponent, part: NodePart): NodeI
     const onNode = player.steps.find((step) => step.component === 'kubelet' || step.component === 'runtime')
     return part.machine ?? (onNode ? machineOf(onNode.process) : busiest.value)
   })
+  const held = (): string | undefined => debug.targetIn(component, debug.present)?.name
+  /** A lesson's page that names the dashboard describes one node's picture. */
+  const isAboutOneNode = (): boolean =>
+    shared.choice?.position === part.position ||
+    held() !== undefined ||
+    subject.object !== undefined ||
+    placeOf(`#/${lesson.state?.page.view ?? ''}`).view === navigation.place.view
   const instance = useInstance(component, {
     routed,
-    preferred: () => debug.targetIn(component, debug.present)?.name,
+    preferred: held,
+    opensOnAll: () => component === 'kubelet' && !isAboutOneNode(),
     followed: () => followed.value,
   })
-  const machine = computed(() => instance.chosen?.machine ?? navigation.place.on ?? routed() ?? followed.value ?? '')
+  const machine = computed(
+    () => instance.chosen?.machine ?? (asked.value === allNodes ? undefined : asked.value) ?? followed.value ?? '',
+  )
   return { instance, machine }
 }

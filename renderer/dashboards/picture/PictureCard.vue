@@ -7,6 +7,7 @@ import { usePictureParts } from '../../shared/stores/picture-parts.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 import type { DrawnRecord } from './drawn-record.ts'
 import IdleNote from './IdleNote.vue'
+import NowSwitch from './NowSwitch.vue'
 import { pictureState } from './picture-state.ts'
 import './picture.css'
 import SentenceLead from './SentenceLead.vue'
@@ -41,6 +42,7 @@ const size = useSize(useTemplateRef('room'))
 /** Only a component's dashboard has states. */
 const state = computed(() => (subject.component && !props.isLoading ? pictureState(props.record) : undefined))
 const stage = computed(() => props.playback?.step)
+const isPlaying = computed(() => stage.value !== undefined || subject.isOpen)
 const isGrey = computed(() => props.isLastKnown && !props.record)
 </script>
 
@@ -65,8 +67,8 @@ const isGrey = computed(() => props.isLastKnown && !props.record)
           <IdleNote v-if="state && !record && parts.shown === undefined" />
         </template>
       </p>
-      <StoryControls v-if="stage !== undefined || subject.isOpen" />
-      <WorkControls v-else-if="state" :record="record" />
+      <StoryControls v-if="isPlaying" />
+      <WorkControls v-else-if="state && record" :record="record" />
       <WholePictureButton />
       <slot name="tools" />
       <button
@@ -79,6 +81,8 @@ const isGrey = computed(() => props.isLastKnown && !props.record)
         Look closer
       </button>
       <slot name="debugger" />
+      <!-- It comes last, so that it stays under the pointer when the other controls come and go. -->
+      <NowSwitch v-if="subject.component && !isPlaying" :record="record" :is-loading="isLoading" />
     </figcaption>
     <div ref="room" class="room" :class="{ standing: state && !record && !isGrey }">
       <!-- A playback goes through every stage. -->

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ChevronLeft, ChevronRight } from '@lucide/vue'
 
-/** Two arrows around a position, such as `2 of 5`. `noun` is what they step through. */
+/** Two arrows around a position, such as `2 of 5`. `noun` is what they step through. The slot may draw the position. */
 defineProps<{ position: string; noun: string; isAtStart?: boolean }>()
 defineEmits<{ previous: []; next: [] }>()
 </script>
@@ -18,7 +18,9 @@ defineEmits<{ previous: []; next: [] }>()
     >
       <ChevronLeft :size="16" />
     </button>
-    <span class="second">{{ position }}</span>
+    <slot
+      ><span class="second">{{ position }}</span></slot
+    >
     <button
       class="icon-button"
       :aria-label="`Next ${noun}`"

@@ -1,68 +1,35 @@
 <script setup lang="ts">
-import { ChevronLeft } from '@lucide/vue'
 import { computed } from 'vue'
-import { counted } from '../../../main/text/number.ts'
-import { viewedAt } from '../../shared/bridge/past.ts'
-import { useTime } from '../../shared/stores/time.ts'
+import { useSubject } from '../../shared/stores/subject.ts'
 import { useWork } from '../../shared/stores/work.ts'
 import type { DrawnRecord } from './drawn-record.ts'
 import StepArrows from './StepArrows.vue'
-import { tense } from './tense.ts'
+import WorkList from './WorkList.vue'
 
-/** Leads from the present to the last work, through the items of that work, and from an earlier moment back to now. */
-const props = defineProps<{ record: DrawnRecord | undefined }>()
-const time = useTime()
+/** Leads through the items of the work that is drawn. */
+const props = defineProps<{ record: DrawnRecord }>()
+const subject = useSubject()
 const work = useWork()
-/** -1 for a record that only the menu lists. */
+/** -1 for a record that only the list has. */
 const index = computed(() =>
-  work.steps.findIndex(({ pick }) => pick.kind === props.record?.kind && pick.key === props.record.key),
+  work.steps.findIndex(({ pick }) => pick.kind === props.record.kind && pick.key === props.record.key),
 )
 const hasOtherSteps = computed(() => work.steps.length > (index.value < 0 ? 0 : 1))
 const position = computed(() =>
   index.value < 0 ? `${work.steps.length} more` : `${index.value + 1} of ${work.steps.length}`,
 )
-const previous = (): void => work.pick(work.steps.at(Math.max(index.value, 0) - 1)!)
-const next = (): void => work.pick(work.steps[(index.value + 1) % work.steps.length]!)
-
-function backToNow(): void {
-  props.record?.leave?.()
-  work.backToNow()
-}
-
-/** In whole minutes, so that an idle window stays still. */
-const lastWorkAge = computed(() => {
-  const workedAt = work.steps[0]?.time ?? work.done?.last?.time
-  if (workedAt === undefined) return undefined
-  const minutes = Math.floor(((viewedAt.value ?? time.now) - workedAt) / 60_000)
-  if (minutes < 1) return 'under 1 min'
-  return minutes < 120 ? `${minutes} min` : counted(Math.floor(minutes / 60), 'hour')
-})
+/** The list could answer a lesson's open question. */
+const listed = computed(() => (subject.offered.isWithheld ? undefined : work.done))
+const itemCount = computed(() => listed.value?.groups.reduce((sum, { count }) => sum + count, 0) ?? 0)
+const previous = (): void => work.pick(work.steps.at(Math.max(index.value, 0) - 1))
+const next = (): void => work.pick(work.steps[(index.value + 1) % work.steps.length])
 </script>
 
 <template>
-  <span class="controls" data-part="work chain">
-    <template v-if="record">
-      <StepArrows v-if="hasOtherSteps" :position="position" noun="item of work" @previous="previous" @next="next" />
-      <button v-if="work.isUserChoice || record.leave" class="button" @click="backToNow">Back to now</button>
-    </template>
-    <button v-else-if="lastWorkAge" class="last-work" @click="work.showLast()">
-      <ChevronLeft :size="14" aria-hidden="true" />Last work, {{ lastWorkAge }} {{ tense('ago', 'before') }}
-    </button>
+  <span v-if="hasOtherSteps || itemCount > 1" class="controls" data-part="work chain">
+    <StepArrows v-if="hasOtherSteps" :position="position" noun="item of work" @previous="previous" @next="next">
+      <WorkList v-if="listed" :done="listed" :text="position" @pick="work.pick" />
+    </StepArrows>
+    <WorkList v-else-if="listed" :done="listed" :text="`${itemCount - 1} more`" @pick="work.pick" />
   </span>
 </template>
-
-<style scoped>
-/* A lesson would outline the empty box. */
-span.controls:empty {
-  display: none;
-}
-.last-work {
-  display: flex;
-  align-items: center;
-  min-height: 24px;
-  color: var(--accent-text);
-}
-.last-work:hover {
-  text-decoration: underline;
-}
-</style>

@@ -30,7 +30,7 @@ export interface Part<K extends RecordKind> extends Records<K> {
   readonly picked: RecordOf<K> | undefined
   /** Where the component worked on the subject. For a node's component, a followed pod's node counts too. */
   readonly machine: string | undefined
-  /** Changes with the subject, the step and the pick, so that a picture can forget what the user chose in it. */
+  /** Changes with the subject, the step, the pick and Now, so that a picture can forget what the user chose in it. */
   readonly position: string
 }
 
@@ -96,6 +96,6 @@ export function usePart<K extends RecordKind>(component: ComponentName, kinds: r
       const last = list.focus.at(-1)
       return ofStep || node.value || (last && subject.current ? machineOf(last.process) : undefined)
     }),
-    position: computed(() => JSON.stringify([subject.current, player.step?.key, work.picked?.pick])),
+    position: computed(() => JSON.stringify([subject.current, player.step?.key, work.picked?.pick, subject.showsNow])),
   }) as Part<K>
 }

@@ -26,14 +26,15 @@ async function open(route: string, pageView?: string) {
   }
   const turnTo = (pageIndex: number) => send('lesson.state', { kind: 'tour', pageIndex, page: { view: pageView } })
   let commands: object[] = []
+  /** Ids that differ only after a space are commands of one line. */
   function run(id: string, ...components: ComponentName[]): Promise<unknown> {
-    const startedAt = commands.length
-    commands = [{ id, lineId: id, origin: 'command', argv: [id], notable: true, startedAt, components }, ...commands]
+    const [startedAt, [lineId]] = [commands.length, id.split(' ')]
+    commands = [{ id, lineId, origin: 'command', argv: [id], notable: true, startedAt, components }, ...commands]
     return send('observe.commands', commands)
   }
   await (pageView ? turnTo(0) : send('lesson.state', null))
-  const shown = (): string => `${subject.command?.id}${work.isEarlier ? ', earlier' : ''}`
-  return { run, turnTo, shown, work }
+  const shown = (): string => `${subject.showsNow ? 'now' : subject.command?.id}${work.isEarlier ? ', earlier' : ''}`
+  return { run, turnTo, shown, send, subject, work }
 }
 
 test.each([
@@ -48,16 +49,46 @@ test.each([
   expect(shown()).toBe(last)
 })
 
-test('a page keeps its work until there is new work, the learner goes back to now, or the page ends', async () => {
-  const { run, turnTo, shown, work } = await open('dns', 'dns')
+test('a page keeps its work until there is new work, the learner chooses Now, or the page ends', async () => {
+  const { run, turnTo, shown, subject } = await open('dns', 'dns')
   await run('wget', 'dns')
   await run('label', 'api-server')
-  work.backToNow()
-  expect(shown()).toBe('label')
+  subject.showNow()
+  expect(shown()).toBe('now')
   await run('dig', 'dns')
   expect(shown()).toBe('dig')
   await run('scale', 'api-server')
   expect(shown()).toBe('dig, earlier')
+  subject.showNow()
   await turnTo(1)
   expect(shown()).toBe('scale')
+})
+
+test('Now holds in other dashboards, through a running line and after a followed subject, until the next line', async () => {
+  const { run, shown, subject } = await open('dns')
+  await run('wget', 'dns')
+  await run('loop 1', 'api-server')
+  subject.showNow()
+  useNavigation().go('api-server')
+  await run('loop 2', 'api-server')
+  expect(shown()).toBe('now')
+  subject.followCommand('wget')
+  expect(shown()).toBe('wget, earlier')
+  subject.release()
+  expect(shown()).toBe('now')
+  await run('scale', 'api-server')
+  expect(shown()).toBe('scale')
+})
+
+test('Now leaves a picture no work to draw, and the work can be shown again', async () => {
+  const { run, send, shown, subject, work } = await open('dns')
+  await run('wget', 'dns')
+  const item = { pick: { kind: 'lookup', key: 'web' } }
+  await send('observe.work', { groups: [{ items: [item] }], steps: [item], partial: false })
+  work.pick(work.steps[0])
+  subject.showNow()
+  expect(work).toMatchObject({ isIdle: true, steps: [], picked: undefined })
+  work.show()
+  expect(shown()).toBe('wget')
+  expect(work).toMatchObject({ isIdle: false, steps: [item] })
 })

@@ -26,6 +26,8 @@ let knownCommands: ReadonlySet<string> | undefined
 
 const keyOf = ({ kind, namespace, name }: FollowedObject): ObjectKey => objectKey(kind, `${namespace}/${name}`)
 
+const lineKey = ({ id, lineId }: CommandSummary): string => lineId ?? id
+
 /**
  * What the window tells the story of. The caption offers the newest story, or the one that the user chose. A dashboard
  * is about a chosen story, and otherwise about the line that the user typed last.
@@ -98,8 +100,13 @@ export const useSubject = defineStore('subject', () => {
     const candidates = followsCommands.value ? commands.begun : commands.stories
     return candidates.find((each) => isOfPage(each) && each.origin !== 'cluster' && each.components.includes(own))
   })
-  const dismissedId = ref<string>()
-  const keptId = computed(() => (workOfPage.value?.id === dismissedId.value ? undefined : workOfPage.value?.id))
+  const keptId = computed(() => workOfPage.value?.id)
+  /** The lines that had begun when the user chose Now. A loop that one of them still runs is no new command. */
+  const linesBeforeNow = shallowRef<ReadonlySet<string>>()
+  const prefersNow = computed(() => {
+    const last = lastCommand.value
+    return linesBeforeNow.value !== undefined && (!last || linesBeforeNow.value.has(lineKey(last)))
+  })
   const shownId = computed(() => {
     if (isChosen.value || !component.value) return offeredId.value
     return isOffered('observe.story') ? (keptId.value ?? lastCommand.value?.id) : undefined
@@ -162,6 +169,7 @@ export const useSubject = defineStore('subject', () => {
   watch(
     () => lesson.state?.pageIndex,
     (_, before) => {
+      linesBeforeNow.value = undefined
       if (before === undefined) return
       ofEarlierPages.value = new Set(commands.everything.map(({ id }) => id))
       release()
@@ -216,10 +224,12 @@ export const useSubject = defineStore('subject', () => {
     /** Follows an object without opening the inspector. */
     followObject: (followedObject: FollowedObject): void => choose(keyOf(followedObject)),
     release,
-    /** Returns to the user's last line, from a chosen subject or from the work that a lesson's page has kept. */
-    backToLast(): void {
-      dismissedId.value = workOfPage.value?.id
+    /** The user has chosen Now. It holds in every dashboard until their next command, except while they follow a subject. */
+    showsNow: computed(() => prefersNow.value && !isChosen.value),
+    showNow(): void {
+      linesBeforeNow.value = new Set(commands.everything.map(lineKey))
       if (chosen.value !== undefined) release()
     },
+    leaveNow: (): void => void (linesBeforeNow.value = undefined),
   }
 })

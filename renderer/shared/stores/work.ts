@@ -8,6 +8,8 @@ import { useNavigation } from './navigation.ts'
 import { usePlayer } from './player.ts'
 import { useSubject } from './subject.ts'
 
+const noWork: ComponentWork = { groups: [], steps: [], partial: false }
+
 /** What the component of the open dashboard did for the subject, and the item of that work that the user picked. */
 export const useWork = defineStore('work', () => {
   const navigation = useNavigation()
@@ -22,45 +24,50 @@ export const useWork = defineStore('work', () => {
     component: subject.component,
     done: latest.value ?? (before?.component === subject.component && !ended.value ? before?.done : undefined),
   }))
-  const done = computed(() => held.value.done)
+  const ofSubject = computed(() => held.value.done)
+  const done = computed(() => (subject.showsNow ? noWork : ofSubject.value))
 
   // A pick holds until the subject, the step or the view changes.
-  const position = computed(() => JSON.stringify([subject.component, subject.current, player.step?.key]))
+  const position = computed(() =>
+    JSON.stringify([subject.component, subject.current, player.step?.key, subject.showsNow]),
+  )
   const choice = shallowRef<{ readonly item: WorkItem; readonly position: string }>()
   watch(position, (now) => now === choice.value?.position || (choice.value = undefined))
   const picked = computed(() => (choice.value?.position === position.value ? choice.value.item : undefined))
 
-  const isOtherSubject = computed(() => (subject.isChosen || subject.isKept) && !subject.isLast)
-  const isUserChoice = computed(() => isOtherSubject.value || picked.value?.isIntermediate === true)
+  const isOtherSubject = computed(() => (subject.isChosen || subject.isKept) && !subject.isLast && !subject.showsNow)
 
-  function pick(item: WorkItem): void {
+  /** Without an item, the picture chooses which one to open on. */
+  function pick(item: WorkItem | undefined): void {
     // The record decides the instance and the controller.
     const { view, path } = navigation.place
     navigation.replace({ view, path: path[0] === 'commands' ? path : [] })
-    choice.value = { item, position: position.value }
+    if (subject.showsNow) subject.leaveNow()
+    choice.value = item && { item, position: position.value }
   }
 
   return {
+    /** The work to draw, of which there is none while the user has chosen Now. */
     done,
+    /** The work for the subject, drawn or not. */
+    ofSubject,
     steps: computed(() => done.value?.steps ?? []),
     isLoading: computed(() => subject.component !== undefined && !done.value && !ended.value),
-    /** The component did nothing for the subject, so its picture draws the present. */
+    /** The component did nothing for the subject, or the user has chosen Now, so its picture draws the present. */
     isIdle: computed(() => !subject.isOpen && (subject.current === undefined || done.value?.groups.length === 0)),
     /** The user has asked for a moment before the end of their last command. */
-    isEarlier: computed(() => isPast.value || subject.isOpen || isUserChoice.value),
-    /** That moment is another subject's or an intermediate item's, from which `backToNow` returns. */
-    isUserChoice,
+    isEarlier: computed(
+      () => isPast.value || subject.isOpen || isOtherSubject.value || picked.value?.isIntermediate === true,
+    ),
     picked,
     pick,
     /** Shows the component's work for the subject if it has any, and otherwise its last work. */
-    showLast(): void {
-      const { steps: [first] = [], last } = done.value ?? {}
-      if (first) pick(first)
+    show(): void {
+      const { steps: [first] = [], groups: [group] = [], last } = ofSubject.value ?? {}
+      // No picture opens on bookkeeping by itself.
+      if (group) pick(first && subject.showsNow ? undefined : (first ?? group.items[0]))
       else if (last) subject.followCommand(last.follow)
     },
-    backToNow(): void {
-      choice.value = undefined
-      subject.backToLast()
-    },
+    unpick: (): void => void (choice.value = undefined),
   }
 })
