@@ -268,7 +268,7 @@ main/text: simulation/diagnosis/brief simulation/dashboards/rule-wording e2e/tra
 preload: e2e/desktop/every-command e2e/window/{window-views,start-and-idle} e2e/transcripts e2e/site/limits
 
 renderer/dashboards: >
-  e2e/dashboards e2e/transcripts/views e2e/window/{window-views,legibility,follow} simulation/dashboards/captions
+  e2e/dashboards e2e/transcripts/views e2e/window/{window-views,legibility,follow} simulation/dashboards/{captions,now}
 renderer/dashboards/debugger: e2e/branches/debugger
 renderer/experiments/branch: e2e/branches/{branches,branch-dialogs,try-fix} e2e/desktop/{try-fix,destroying-attempts}
 renderer/experiments/rehearsal: e2e/traffic/{rehearse-window,replay-passwords}

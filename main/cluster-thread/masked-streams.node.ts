@@ -14,6 +14,7 @@ const quoting: readonly (keyof Streams)[] = [
   'observe.notes',
   'observe.pod',
   'observe.request',
+  'observe.tally',
   'observe.topic',
   'observe.trace',
   'observe.traces',

@@ -6,6 +6,7 @@ import { InputLog, type RecordedInput } from './input-log.ts'
 import { InstantQueue } from './instant-queue.ts'
 import { NoteLog } from './not-simulated.ts'
 import { RandomSource, type StartRandomness } from './random.ts'
+import { Tallies } from './tally.ts'
 import { Trace } from './trace.ts'
 
 /** A handle on a scheduled event. Cancelling twice, or after it ran, does nothing. */
@@ -38,6 +39,7 @@ const replaySlack = 3
 export class Kernel {
   readonly random: RandomSource
   readonly trace: Trace
+  readonly tallies: Tallies
   readonly inputs = new InputLog()
   readonly readings = new HostReadings()
   /** Covers when each event was scheduled for and ran, and its cause. Components add what they produce. */
@@ -70,6 +72,7 @@ export class Kernel {
     this.#now = options.epoch
     this.random = new RandomSource(options.seed, options.randomness)
     this.trace = new Trace(() => this.#now, { keepsHistory: options.keepsHistory })
+    this.tallies = new Tallies(() => this.#now, this.trace)
     this.#onFault = (error) => {
       throw error
     }

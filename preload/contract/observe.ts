@@ -12,6 +12,7 @@ import type { CountdownStreams } from './topics/countdown.ts'
 import type { EvidenceStreams } from './evidence.ts'
 import type { DashboardStreams } from './dashboards.ts'
 import type { HistoryStreams } from './history.ts'
+import type { TallyStreams } from './tally.ts'
 import type { SettingWarning } from './setting-warning.ts'
 import type { NodeStreams } from './topics/node-network.ts'
 import type { ContainerFileStreams } from './topics/container-files.ts'
@@ -143,7 +144,8 @@ export interface ObserveStreams
     DashboardStreams,
     HistoryStreams,
     NodeStreams,
-    PodInteriorStreams {
+    PodInteriorStreams,
+    TallyStreams {
   'observe.machinery': { readonly argument: null; readonly event: MachineryView }
   /** `observe.noteList`, sent again on changes, at most 4 times a second. */
   'observe.notes': { readonly argument: null; readonly event: NoteList }

@@ -13,6 +13,7 @@ export const periodicStreams = [
   'observe.instance',
   'observe.instanceSetup',
   'observe.metrics',
+  'observe.tally',
   'observe.nodeRules',
   'observe.pod',
   'observe.files',

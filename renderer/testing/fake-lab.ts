@@ -477,6 +477,7 @@ export function fakeLab(
       'observe.nodeRules': () => () => {},
       'observe.service': once(null),
       'observe.dns': () => () => {},
+      'observe.tally': () => () => {},
       'observe.metrics': () => () => {},
       'observe.anatomy': () => () => {},
       'observe.commands': once([]),

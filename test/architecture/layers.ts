@@ -658,6 +658,7 @@ export const layers: readonly Layer[] = [
       'main/kernel/network/lookup.ts',
       'main/kernel/network/obstacle.ts',
       'main/kernel/not-simulated.ts',
+      'main/kernel/tally-kind.ts',
       'main/kernel/traffic-kind.ts',
     ],
     packages: [],

@@ -15,6 +15,7 @@ const ordered: readonly string[] = [
   'shared/components',
   'dashboards/charts',
   'dashboards/picture',
+  'dashboards/now',
   // Features.
   'dashboards/debugger',
   'shell/addons',

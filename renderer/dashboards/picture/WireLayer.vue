@@ -55,7 +55,7 @@ onBeforeUnmount(() => cancelAnimationFrame(frame))
   <div ref="layer" class="wires" aria-hidden="true">
     <svg>
       <g v-for="wire in drawn" :key="`${wire.from} ${wire.to}`" :class="wire.tone ?? 'quiet'">
-        <path class="line" :d="wire.line" />
+        <path class="line" :d="wire.line" :stroke-width="wire.width" />
         <path v-if="!wire.plain" :d="wire.head" />
         <circle v-if="wire.travelling" r="4.5" :style="{ offsetPath: `path('${wire.line}')` }" />
       </g>
@@ -85,6 +85,10 @@ g {
 .accent {
   color: var(--accent);
   stroke-width: 2;
+}
+.flow {
+  color: var(--traffic-user);
+  opacity: 0.5;
 }
 .failed {
   color: var(--state-failed);

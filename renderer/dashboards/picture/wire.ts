@@ -1,11 +1,16 @@
-/** `accent` is the path of what the caption describes, `quiet` a standing connection, and `missing` one not made. */
-export type WireTone = 'accent' | 'quiet' | 'failed' | 'missing'
+/**
+ * `accent` is the path of what the caption describes, `quiet` a standing connection, `flow` the last minute's work, and
+ * `missing` a connection not made.
+ */
+export type WireTone = 'accent' | 'quiet' | 'flow' | 'failed' | 'missing'
 
 /** An arrow between the elements whose `data-anchor` are `from` and `to`. */
 export interface Wire {
   readonly from: string
   readonly to: string
   readonly tone?: WireTone
+  /** In px. `flowWidth` gives it for a count. */
+  readonly width?: number
   /** Sends a dot along it, once. */
   readonly travelling?: boolean
   /** Meets the larger box opposite the smaller one, instead of at its middle. */

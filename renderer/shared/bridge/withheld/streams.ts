@@ -47,6 +47,10 @@ export const withheldStreams: { readonly [N in StreamName]?: Filter<N> } = {
     records: list.records.map(withheldRecord),
     focus: list.focus.map(withheldRecord),
   }),
+  'observe.tally': (view) => ({
+    ...view,
+    rows: view.rows.map((row) => (row.labels['cause'] ? { ...row, labels: { ...row.labels, cause: '' } } : row)),
+  }),
   'observe.work': (work) => ({ ...work, idleReason: undefined }),
   'observe.request': (request) => request && withheldRequest(request),
   'observe.components': withheldComponents,

@@ -1,0 +1,146 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { rateText } from '../../../main/text/number.ts'
+import { trendMs, trendStepMs, type TallyView } from '../../../preload/contract/tally.ts'
+import { useCommands } from '../../shared/stores/commands.ts'
+import { useSubject } from '../../shared/stores/subject.ts'
+import { tense } from '../picture/tense.ts'
+import { gapsOf, ratesOf, scaleTop, steepestChange, trendPath } from './trend.ts'
+
+/** Ten minutes of a tally's rate, with the story that began as it changed most. It fills the height that it is given. */
+const props = defineProps<{
+  view: TallyView
+  /** With the unit, such as "Requests a second". */
+  heading: string
+  /** Default: a second. */
+  perMs?: number
+  /** It draws the amounts, and not the count. */
+  field?: 'sum'
+  format?: (rate: number) => string
+}>()
+const commands = useCommands()
+const subject = useSubject()
+const values = computed(() => ratesOf(props.view.trend, props.field ?? 'count', props.perMs ?? 1_000))
+const text = (rate: number): string => (props.format ?? rateText)(rate)
+const peak = computed(() => Math.max(0, ...values.value.map((value) => value ?? 0)))
+const top = computed(() => scaleTop(values.value))
+const gaps = computed(() => gapsOf(values.value))
+const summary = computed(() => {
+  const last = values.value.at(-1) ?? null
+  if (values.value.every((value) => value === null)) return 'not counted yet'
+  return `${last === null ? 'not counted' : text(last)} ${tense('now', 'then')}, at most ${text(peak.value)}`
+})
+const mark = computed(() => {
+  const index = steepestChange(values.value)
+  if (index === undefined) return undefined
+  const from = props.view.trendTo - trendMs
+  const end = from + (index + 1) * trendStepMs
+  const near = commands.stories.filter(({ startedAt }) => startedAt < end && startedAt >= end - 2 * trendStepMs)
+  const story = near.findLast(({ origin }) => origin !== 'cluster') ?? near.at(-1)
+  return story && { story, share: (story.startedAt - from) / trendMs }
+})
+const percent = (share: number): string => `${100 * share}%`
+</script>
+
+<template>
+  <div class="trend" data-part="trend">
+    <p class="top">
+      <span class="heading">{{ heading }}</span>
+      <span class="second">{{ summary }}</span>
+    </p>
+    <div class="plot">
+      <span
+        v-for="{ from, to } in gaps"
+        :key="from"
+        class="gap"
+        title="Not counted"
+        :style="{ left: percent(from), width: percent(to - from) }"
+      />
+      <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
+        <path :d="trendPath(values, top)" />
+      </svg>
+      <template v-if="mark">
+        <span class="rule" :style="{ left: percent(mark.share) }" />
+        <button
+          class="story second"
+          :style="
+            mark.share > 0.5
+              ? { right: percent(1 - mark.share), maxWidth: percent(mark.share) }
+              : { left: percent(mark.share), maxWidth: percent(1 - mark.share) }
+          "
+          :title="`Follow “${mark.story.title}”`"
+          @click="subject.followCommand(mark.story.id)"
+        >
+          {{ mark.story.title }}
+        </button>
+      </template>
+    </div>
+    <p class="axis second">
+      <span>10 min {{ tense('ago', 'before') }}</span
+      ><span>{{ tense('now', 'then') }}</span>
+    </p>
+  </div>
+</template>
+
+<style scoped>
+.trend {
+  display: flex;
+  flex-direction: column;
+  min-width: 0;
+  min-height: 104px;
+  max-height: 190px;
+  font-variant-numeric: tabular-nums;
+}
+.top,
+.axis {
+  display: flex;
+  flex-wrap: wrap;
+  justify-content: space-between;
+  column-gap: var(--space-2);
+}
+.top .heading {
+  white-space: normal;
+}
+.plot {
+  position: relative;
+  flex: 1;
+  min-height: 56px;
+  border-bottom: 1px solid var(--hairline-strong);
+}
+svg {
+  position: absolute;
+  top: 24px;
+  width: 100%;
+  height: calc(100% - 25px);
+  overflow: visible;
+}
+path {
+  fill: none;
+  stroke: var(--traffic-user);
+  stroke-width: 1.5;
+  stroke-linecap: round;
+  stroke-linejoin: round;
+  vector-effect: non-scaling-stroke;
+}
+.gap {
+  position: absolute;
+  inset-block: 24px 0;
+  background: repeating-linear-gradient(135deg, var(--hairline) 0 1px, transparent 1px 7px);
+}
+.rule {
+  position: absolute;
+  inset-block: 4px 0;
+  border-left: 1px dashed var(--text-third);
+}
+.story {
+  position: absolute;
+  min-height: 24px;
+  padding: 0 5px;
+  overflow: hidden;
+  text-overflow: ellipsis;
+  white-space: nowrap;
+}
+.story:hover {
+  color: var(--accent-text);
+}
+</style>

@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest'
+import { steadyOrder } from './steady-order.ts'
+import { gapsOf, ratesOf, scaleTop, steepestChange, trendPath } from './trend.ts'
+
+test('rows trade places only for a clear lead', () => {
+  const items = (counts) => Object.entries(counts).map(([key, count]) => ({ key, count }))
+  const order = (counts) => steadyOrder(items(counts), items({ a: 0, b: 0 })).map(({ key }) => key)
+  expect(order({ b: 22, a: 20 })).toEqual(['a', 'b'])
+  expect(order({ b: 40, a: 20 })).toEqual(['b', 'a'])
+  expect(order({ c: 21, d: 90, b: 20 })).toEqual(['d', 'b', 'c'])
+})
+
+test('a gap interrupts the line, and a zero does not', () => {
+  const step = (count, countedMs = 15_000) => ({ count, sum: 0, countedMs })
+  const rates = ratesOf([step(30), step(0), null, step(10, 5_000)], 'count', 1_000)
+  expect(rates).toEqual([2, 0, null, 2])
+  expect(trendPath(rates, 2)).toBe('M12.50 0.0h0L37.50 100.0M87.50 0.0h0')
+  expect(gapsOf(rates)).toEqual([{ from: 0.5, to: 0.75 }])
+})
+
+test('an old spike does not flatten the chart, and the present always fits', () => {
+  const calm = Array(12).fill(2)
+  expect(scaleTop([null, 200, ...calm])).toBe(8)
+  expect(scaleTop([...calm, 200])).toBe(200)
+  expect(scaleTop([0, 5, ...Array(12).fill(0)])).toBe(5)
+})
+
+test('only a change that stands out is marked', () => {
+  expect(steepestChange([null, 10, 11, 30, 31])).toBe(3)
+  expect(steepestChange([null, 10, 11, 10])).toBeUndefined()
+})

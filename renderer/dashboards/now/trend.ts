@@ -1,0 +1,47 @@
+import type { TrendStep } from '../../../preload/contract/tally.ts'
+
+type Value = number | null
+
+/** A step's count or sum for each `perMs`. A gap stays null. */
+export const ratesOf = (trend: readonly (TrendStep | null)[], field: 'count' | 'sum', perMs: number): Value[] =>
+  trend.map((step) => step && (step[field] * perMs) / step.countedMs)
+
+/** The top of a chart. A brief spike, such as a lab's start, leaves it, so that it does not flatten the rest. */
+export function scaleTop(values: readonly Value[], recentCount = 4): number {
+  const sorted = values.filter((value) => value !== null).sort((a, b) => a - b)
+  const highest = sorted.at(-1) ?? 0
+  const usual = Math.max(sorted[Math.floor(sorted.length * 0.7)] ?? 0, ...values.slice(-recentCount).map((v) => v ?? 0))
+  return usual > 0 ? Math.min(highest, 4 * usual) : highest
+}
+
+/** An SVG path in a box of 100 by 100, which a gap interrupts. */
+export function trendPath(values: readonly Value[], top: number): string {
+  return values
+    .map((value, index) => {
+      if (value === null) return ''
+      const point = `${((100 * (index + 0.5)) / values.length).toFixed(2)} ${(100 - 100 * Math.min(1, top && value / top)).toFixed(1)}`
+      return (values[index - 1] ?? null) === null ? `M${point}h0` : `L${point}`
+    })
+    .join('')
+}
+
+/** The stretches without a value, as shares of the width. */
+export function gapsOf(values: readonly Value[]): { readonly from: number; to: number }[] {
+  const gaps: { readonly from: number; to: number }[] = []
+  values.forEach((value, index) => {
+    if (value !== null) return
+    if (values[index - 1] === null) gaps.at(-1)!.to = (index + 1) / values.length
+    else gaps.push({ from: index / values.length, to: (index + 1) / values.length })
+  })
+  return gaps
+}
+
+/** The index of the step with the steepest rise or fall, if that stands out. */
+export function steepestChange(values: readonly Value[]): number | undefined {
+  const changes = values.map((value, index) => {
+    const before = values[index - 1] ?? null
+    return value === null || before === null ? 0 : Math.abs(value - before)
+  })
+  const steepest = Math.max(...changes)
+  return steepest > 0.3 * Math.max(...values.map((value) => value ?? 0)) ? changes.indexOf(steepest) : undefined
+}
