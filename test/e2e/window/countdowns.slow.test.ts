@@ -7,6 +7,7 @@ import { expectAccessible } from '../support/accessibility.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { startLab, type LabProcess } from '../support/lab-process.ts'
+import { settled } from '../support/settled.ts'
 
 vi.setConfig({ testTimeout: 300_000, hookTimeout: 300_000 })
 let lab: LabProcess
@@ -55,6 +56,8 @@ beforeAll(async () => {
   page.setDefaultTimeout(60_000)
   await page.goto(lab.facts.window!)
   await page.getByRole('button', { name: 'Explore freely' }).click()
+  // The map takes the welcome's room, which moves its pods.
+  await settled(page)
 })
 afterAll(async () => {
   await browser?.close()
