@@ -1,10 +1,11 @@
 <script setup lang="ts">
+import { ChevronDown } from '@lucide/vue'
 import { computed, type Component } from 'vue'
 import { componentDeclarations } from '../../../preload/contract/components.ts'
 import { isPast } from '../../shared/bridge/past.ts'
+import ActionMenu from '../../shared/design/ActionMenu.vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import StandbyNotice from '../../shared/design/StandbyNotice.vue'
-import StateMark from '../../shared/design/StateMark.vue'
 import type { ViewTab } from '../../shared/design/view-content.ts'
 import { useComponents } from '../../shared/stores/components.ts'
 import { useLab } from '../../shared/stores/lab.ts'
@@ -18,8 +19,9 @@ import { earlySuggestions } from '../health/early-suggestions.ts'
 import FailurePanel from '../health/FailurePanel.vue'
 import IdentityTab from '../health/IdentityTab.vue'
 import LogTab from '../health/LogTab.vue'
+import '../picture/picture.css'
 import StoryControls from '../picture/StoryControls.vue'
-import InstanceSwitch from './InstanceSwitch.vue'
+import InstanceState from './InstanceState.vue'
 import OtherWorker from './OtherWorker.vue'
 import PictureView from './PictureView.vue'
 import type { Suggestion } from './suggestion.ts'
@@ -42,13 +44,12 @@ const navigation = useNavigation()
 const parts = usePictureParts()
 const subject = useSubject()
 const terminals = useTerminals()
-const overview: ViewTab = { id: 'overview', title: 'Overview' }
+const overview: ViewTab = { id: 'overview', title: 'Picture' }
 const commonTabs: Readonly<Record<string, Component>> = {
   log: LogTab,
   configuration: ConfigurationTab,
   identity: IdentityTab,
 }
-const unrecorded = 'Health is recorded while a window shows the lab.'
 const declaration = computed(() => componentDeclarations[props.instance.component])
 const chosen = computed(() => props.instance.chosen)
 const allTabs = computed(() => [overview, ...props.tabs])
@@ -72,40 +73,32 @@ const showsOtherWorker = computed(() => {
   return tab.value === overview && workedOn !== undefined && workedOn !== chosen.value?.machine
 })
 const offered = computed(() => {
-  const canTry = tab.value === overview && isHealthy.value && !lesson.isPractising && !isPast.value
+  const canTry = isHealthy.value && !lesson.isPractising && !isPast.value
   const suggestions = canTry ? (early.value ?? props.suggestions) : []
   return suggestions.map(({ label, command }) => ({ title: label, command, run: () => terminals.type(command) }))
 })
-const sections = computed(() => [{ heading: 'Try it', actions: offered.value }])
 </script>
 
 <template>
   <PictureView
     :title="declaration.title"
     :purpose="subject.offered.isWithheld ? undefined : declaration.purpose"
-    :tabs="allTabs.map(({ title }) => title)"
+    :tabs="allTabs.filter(({ isExpert }) => !isExpert).map(({ title }) => title)"
+    :expert-tabs="tabs.filter(({ isExpert }) => isExpert).map(({ title }) => title)"
     :tab="tab.title"
-    :sections="sections"
     @choose="(title) => navigation.adjust({ tab: allTabs.find((each) => each.title === title)!.id })"
   >
     <template #state>
-      <span v-if="!components.isRecorded" class="state second" :title="unrecorded">
-        <StateMark mark="unknown" :size="10" />health not recorded at this time
-      </span>
-      <span v-if="chosen" class="state second">
-        <template v-if="components.isRecorded && (isHealthy || !instance.isAll)">
-          <StateMark :mark="isHealthy ? 'running' : 'failed'" :size="10" />
-          <span>{{ isStandby ? 'standby' : chosen.summary }}</span>
-        </template>
-        <template v-if="instance.all.length > 1"
-          >{{ chosen.name === chosen.machine ? 'on' : 'in' }} <InstanceSwitch :instance="instance"
-        /></template>
-        <span v-else-if="chosen.machine"
-          >on <span class="fact">{{ chosen.machine }}</span></span
-        >
-      </span>
+      <InstanceState :instance="instance" :is-standby="isStandby" />
+      <ActionMenu
+        v-if="offered.length > 0"
+        class="menu-button"
+        data-part="commands"
+        description="Each command gives it something to do. It is typed for you, and Enter runs it."
+        :groups="[offered]"
+        >Try it<ChevronDown :size="12" aria-hidden="true"
+      /></ActionMenu>
     </template>
-    <template #tools><slot name="tools" /></template>
     <FailurePanel
       v-if="chosen && !isHealthy"
       :component="instance.component"
@@ -115,7 +108,7 @@ const sections = computed(() => [{ heading: 'Try it', actions: offered.value }])
     />
     <slot v-if="objectTabs?.includes(tab.id)" :name="tab.id" />
     <EmptyState v-else-if="isPast && tab !== overview" :title="`${tab.title} shows only the present`"
-      >The Overview follows the timeline.</EmptyState
+      >The picture follows the timeline.</EmptyState
     >
     <EmptyState v-else-if="!chosen && !lab.machineryKnown" title="Loading" busy />
     <EmptyState v-else-if="!chosen && isPast" :title="`${declaration.process} was not running at this time`" />
@@ -147,12 +140,5 @@ const sections = computed(() => [{ heading: 'Try it', actions: offered.value }])
   align-items: center;
   align-self: flex-end;
   gap: var(--space-2);
-}
-.state {
-  display: flex;
-  align-items: center;
-  align-self: center;
-  gap: 5px;
-  white-space: nowrap;
 }
 </style>

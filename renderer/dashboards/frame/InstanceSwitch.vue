@@ -36,14 +36,16 @@ function choose(on: string): void {
       }}{{ each.state === 'running' || each === shown ? '' : ` · ${each.summary}` }}
     </option>
   </select>
-  <span v-if="failing.length > 0" class="others" :title="failing.map(({ name }) => name).join(', ')">
-    <StateMark mark="failed" :size="10" />{{ failing.length }} {{ shown ? 'other failing' : 'failing' }}
+  <span v-if="failing.length > 0" class="others" :title="`Failing: ${failing.map(({ name }) => name).join(', ')}`">
+    <StateMark mark="failed" :size="10" />{{ failing.length
+    }}<span class="words">{{ shown ? ' other failing' : ' failing' }}</span>
   </span>
 </template>
 
 <style scoped>
 select {
-  max-width: 240px;
+  max-width: min(240px, 26cqw);
+  text-overflow: ellipsis;
 }
 /* Otherwise a tab would change its width, as it goes from all nodes to one. */
 .fitted {
@@ -54,5 +56,10 @@ select {
   align-items: center;
   gap: 5px;
   margin-left: var(--space-2);
+}
+@container main (max-width: 700px) {
+  .words {
+    display: none;
+  }
 }
 </style>

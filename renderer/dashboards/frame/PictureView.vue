@@ -1,67 +1,79 @@
 <script setup lang="ts">
 import { Ellipsis } from '@lucide/vue'
-import { computed } from 'vue'
+import { computed, useTemplateRef, watch } from 'vue'
 import ActionMenu from '../../shared/design/ActionMenu.vue'
+import ScrollRow from '../../shared/design/ScrollRow.vue'
 import TabRow from '../../shared/design/TabRow.vue'
 import { provideMenuSections } from '../picture/menu-sections.ts'
-import type { MenuSection } from './menu-section.ts'
 
-/** A view that opens on its picture, the first of `tabs`. The other tabs and every tool wait in one menu. */
+/** A view under a title line that is the same on every tab. Its picture is the first of `tabs`. */
 const props = defineProps<{
   title: string
   /** A sentence of which the title is the subject. */
   purpose?: string | undefined
   tabs: readonly string[]
+  /** They wait in the menu, with the picture's tools. */
+  expertTabs?: readonly string[]
   tab: string
-  /** They stand at the end of the menu. */
-  sections?: readonly MenuSection[]
 }>()
 const emit = defineEmits<{ choose: [tab: string] }>()
 const ofPicture = provideMenuSections()
-const isPicture = computed(() => props.tab === props.tabs[0])
-const showsPurpose = computed(() => isPicture.value && props.purpose !== undefined)
+const hasTabs = computed(() => props.tabs.length > 1)
+const isExpertTab = computed(() => !props.tabs.includes(props.tab))
 const menu = computed(() =>
   [
-    { heading: 'Tabs', actions: props.tabs.slice(1).map((title) => ({ title, run: () => emit('choose', title) })) },
+    {
+      heading: 'Setup',
+      actions: (props.expertTabs ?? []).map((title) => ({ title, run: () => emit('choose', title) })),
+    },
     ...[...ofPicture.keys()].sort().map((heading) => ({ heading, actions: ofPicture.get(heading)! })),
-    ...(props.sections ?? []),
   ].filter(({ actions }) => actions.length > 0),
+)
+
+const strip = useTemplateRef('strip')
+watch(
+  [strip, () => props.tab],
+  ([row]) => {
+    const selected = (row?.$el as HTMLElement | undefined)?.querySelector('[aria-selected=true]')
+    if (selected) row!.reveal(selected)
+  },
+  { flush: 'post' },
 )
 </script>
 
 <template>
   <div class="dashboard">
-    <div class="top">
-      <header :class="{ 'has-purpose': showsPurpose }">
-        <h1 :title="purpose">{{ title }}</h1>
-        <p v-if="showsPurpose" class="purpose selectable">{{ purpose }}</p>
-        <div class="states"><slot name="state" /></div>
-      </header>
-      <div class="bar">
+    <header class="top">
+      <h1 :title="purpose">{{ title }}</h1>
+      <h2 v-if="isExpertTab">{{ tab }}</h2>
+      <div class="spare">
+        <p v-if="purpose && !isExpertTab" class="purpose selectable">{{ purpose }}</p>
+      </div>
+      <slot name="tools" />
+      <ScrollRow v-if="hasTabs" ref="strip" class="strip">
         <TabRow
-          v-if="!isPicture"
           :tabs="tabs"
           :label="`${title} dashboard`"
           :model-value="tab"
           @update:model-value="emit('choose', $event)"
         />
-        <div class="tools">
-          <slot name="tools" />
-          <ActionMenu
-            v-if="isPicture && menu.length > 0"
-            class="icon-button"
-            data-part="hold commands"
-            aria-label="More"
-            :title="`More: ${tabs.slice(1).join(', ')}`"
-            :groups="menu.map(({ actions }) => actions)"
-            :headings="menu.map(({ heading }) => heading)"
-          >
-            <Ellipsis :size="18" aria-hidden="true" />
-          </ActionMenu>
-        </div>
-      </div>
+      </ScrollRow>
+      <slot name="state" />
+      <ActionMenu
+        v-if="menu.length > 0"
+        class="icon-button"
+        data-part="hold"
+        aria-label="More"
+        :title="`More: ${menu.map(({ heading }) => heading).join(', ')}`"
+        :groups="menu.map(({ actions }) => actions)"
+        :headings="menu.map(({ heading }) => heading)"
+      >
+        <Ellipsis :size="18" aria-hidden="true" />
+      </ActionMenu>
+    </header>
+    <div class="content" :role="hasTabs && !isExpertTab ? 'tabpanel' : 'group'" :aria-label="tab" tabindex="0">
+      <slot />
     </div>
-    <div class="content" :role="isPicture ? 'group' : 'tabpanel'" :aria-label="tab" tabindex="0"><slot /></div>
   </div>
 </template>
 
@@ -78,59 +90,55 @@ const menu = computed(() =>
 .top {
   display: flex;
   flex: none;
-  flex-wrap: wrap;
   align-items: center;
+  gap: 0 var(--space-3);
   min-height: 36px;
+  padding: 0 var(--space-3) 0 var(--space-4);
 }
-header {
-  display: flex;
+h1,
+h2,
+.top > :deep(.icon-button) {
   flex: none;
-  align-items: baseline;
-  gap: var(--space-3);
-  padding-left: var(--space-4);
+  white-space: nowrap;
 }
-.has-purpose {
+h2 {
+  font-size: var(--size-lead);
+}
+.top > :slotted(input) {
+  flex: 0 100 auto;
+  min-width: 90px;
+}
+/* The purpose gets only the room that the rest leaves, and goes when two lines of that cannot hold it. */
+.spare {
   flex: 1 1 0;
-  align-items: center;
-}
-.has-purpose + .bar {
-  flex: none;
+  container: spare / inline-size;
 }
 .purpose {
-  flex: 1;
-  min-width: 150px;
   line-height: 1.15;
 }
 .purpose::first-letter {
   text-transform: lowercase;
 }
-.states {
-  display: flex;
-  align-self: center;
+@container spare (width < 340px) {
+  .purpose {
+    display: none;
+  }
+}
+@container spare (width >= 900px) {
+  .purpose {
+    zoom: 1.2;
+  }
+}
+.strip .tabs {
   gap: var(--space-3);
-}
-h1 {
-  white-space: nowrap;
-}
-.bar {
-  display: flex;
-  flex: auto;
-  flex-wrap: wrap;
-  align-items: center;
-  padding: 0 var(--space-3) 0 var(--space-4);
-}
-.bar .tabs {
-  flex: 0 1 auto;
-  flex-wrap: wrap;
-  row-gap: 0;
   padding: 0;
   border: 0;
+  white-space: nowrap;
 }
-.tools {
-  display: flex;
-  align-items: center;
-  gap: var(--space-2);
-  margin-left: auto;
+/* A bold tab would push its neighbours aside. */
+.strip .tabs :deep([role='tab']) {
+  height: 26px;
+  font-weight: inherit;
 }
 .content {
   --above: var(--space-2);
@@ -151,11 +159,7 @@ h1 {
 }
 @container main (max-height: 560px) {
   .top {
-    min-height: 36px;
     padding-top: 4px;
-  }
-  .bar .tabs :deep(button) {
-    height: 26px;
   }
   .content {
     --above: 4px;
@@ -163,34 +167,12 @@ h1 {
     gap: 5px;
   }
 }
-@container main (min-width: 1500px) and (min-height: 620px) {
-  .purpose {
-    zoom: 1.2;
-  }
-}
-/* The purpose goes under the title. */
 @container main (max-width: 700px) {
-  .has-purpose {
-    display: contents;
+  .top {
+    gap: 0 var(--space-2);
   }
-  .has-purpose h1 {
-    padding: 0 var(--space-3) 0 var(--space-4);
-  }
-  .has-purpose + .bar {
-    flex: auto;
-  }
-  .purpose {
-    flex-basis: 100%;
-    order: 1;
-    padding: 0 var(--space-3) 2px var(--space-4);
-  }
-  .purpose::first-letter {
-    text-transform: none;
-  }
-}
-@container main (max-width: 860px) {
-  .bar .tabs {
-    column-gap: var(--space-3);
+  .spare {
+    margin-left: calc(-1 * var(--space-2));
   }
 }
 </style>

@@ -20,11 +20,11 @@ function move(event: KeyboardEvent): void {
 <template>
   <div ref="row" class="tabs" role="tablist" :aria-label="label" @keydown="move">
     <button
-      v-for="tab in tabs"
+      v-for="(tab, index) in tabs"
       :key="tab"
       role="tab"
       :aria-selected="tab === chosen"
-      :tabindex="tab === chosen ? 0 : -1"
+      :tabindex="index === Math.max(tabs.indexOf(chosen), 0) ? 0 : -1"
       @click="chosen = tab"
     >
       {{ tab }}

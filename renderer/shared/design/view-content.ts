@@ -20,12 +20,17 @@ export interface ViewTab {
   /** Its name in routes, and the dashboard's slot for it. */
   readonly id: string
   readonly title: string
+  /** It waits in the dashboard's menu. The others stand in the title line. */
+  readonly isExpert?: boolean
 }
 
 /** A component's own tabs, given as titles by id, followed by those that every component has. */
 export function componentTabs(own: Readonly<Record<string, string>>): readonly ViewTab[] {
-  const all = { ...own, log: 'Log', configuration: 'Configuration', identity: 'Identity' }
-  return Object.entries(all).map(([id, title]) => ({ id, title }))
+  return [
+    ...Object.entries({ ...own, log: 'Log' }).map(([id, title]) => ({ id, title })),
+    { id: 'configuration', title: 'Configuration', isExpert: true },
+    { id: 'identity', title: 'Identity', isExpert: true },
+  ]
 }
 
 /** A component that loads when it is first shown, and says so meanwhile. */
