@@ -39,23 +39,23 @@ export const componentDeclarations: Readonly<Record<ComponentName, ComponentDecl
   },
   cloud: {
     title: 'Cloud',
-    purpose: 'Gets load balancers and routes from the cloud provider, and matches nodes to its machines.',
+    purpose: 'Matches Services and nodes to the cloud’s load balancers and machines.',
     process: 'cloud-controller-manager',
     electsLeader: true,
   },
   kubelet: {
     title: 'kubelet',
-    purpose: 'Starts the pods that are assigned to its node, keeps them running and reports on them.',
+    purpose: 'Starts its node’s pods, keeps them running and reports on them.',
     process: 'kubelet',
   },
   'kube-proxy': {
     title: 'kube-proxy',
-    purpose: 'Writes the rules on each node that send a Service’s connections to its pods.',
+    purpose: 'Writes each node’s rules that send a Service’s connections to its pods.',
     process: 'kube-proxy',
   },
   runtime: {
     title: 'Container runtime',
-    purpose: 'Downloads (pulls) images, and starts and stops a node’s containers when the kubelet asks.',
+    purpose: 'Downloads (pulls) images, and runs containers for the kubelet.',
     process: 'containerd',
   },
   dns: {

@@ -171,6 +171,12 @@ h2 {
   .top {
     gap: 0 var(--space-2);
   }
+  h1 {
+    font-size: var(--size-lead);
+  }
+  h2 {
+    font-size: inherit;
+  }
   .spare {
     margin-left: calc(-1 * var(--space-2));
   }

@@ -72,7 +72,8 @@ onMounted(() => {
 .now-switch {
   display: flex;
   flex: none;
-  margin-left: auto;
+  align-self: flex-start;
+  margin: 1px 0 0 auto;
   border: 1px solid var(--hairline-strong);
   border-radius: var(--radius);
   white-space: nowrap;
@@ -82,6 +83,7 @@ button {
   padding: 0 var(--space-2);
   border-radius: calc(var(--radius) - 1px);
   color: var(--text-second);
+  text-align: center;
 }
 /* As wide as its longest label. */
 .work {

@@ -119,6 +119,11 @@ figcaption p {
   line-height: 1.25;
   overflow-wrap: anywhere;
 }
+/* The controls keep their place when the sentence takes another line. */
+figcaption :deep(:is(.button, .controls):not(.controls *)) {
+  align-self: flex-start;
+  margin-top: 2px;
+}
 figcaption :deep(.button) {
   min-height: 24px;
   padding: 0 var(--space-2);

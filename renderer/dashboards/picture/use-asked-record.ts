@@ -12,7 +12,7 @@ export interface AskedRecord<K extends RecordKind> {
   readonly part: Part<K>
   /** The user's pick, else the record of the story's step. Without it, the picture chooses. */
   readonly record: RecordOf<K> | undefined
-  /** Picks a record inside the picture, as the arrows and the menu do. */
+  /** Picks a record inside the picture, as the arrows and the list of work do. */
   pick(record: RecordOf<K>, isIntermediate?: boolean): void
 }
 

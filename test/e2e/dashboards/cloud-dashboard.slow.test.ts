@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { expectAccessible } from '../support/accessibility.ts'
+import { openTab, switchSide } from '../support/frame.ts'
 import { button, typeCommand } from '../branches/branch-story.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { startLab } from '../support/lab-process.ts'
@@ -34,16 +35,16 @@ test('the cloud picture follows a load balancer through an outage, its creation 
   await chooseInMenu('End the fault')
   // Ending the fault is the last thing that the user did, and the retry belongs to the command before it.
   await caption(/Now\s+Service shop has the load balancer 203\.0\.113\.1/)
-  await button(page, /Last work/).click()
+  await switchSide(page, 'Earlier work').click()
   await caption(/external IP 203\.0\.113\.1/)
-  await button(page, 'Back to now').click()
+  await switchSide(page, 'Now').click()
   await button(services, 'shop IP 203.0.113.1').waitFor()
   await expectAccessible(page)
   await button(services, /^203\.0\.113\.1/).click()
   await page.getByRole('row', { name: /default\/shop/ }).waitFor()
 
   await typeCommand(page, 'kubectl delete service shop', 'deleted')
-  await page.getByRole('tab', { name: 'Overview' }).click()
+  await openTab(page, 'Picture')
   await caption(/shop was deleted, so it removed the load balancer/)
   await services.getByText('DeleteLoadBalancer').waitFor()
   await expect.poll(() => services.getByRole('button').count(), { timeout: 30_000 }).toBe(0)

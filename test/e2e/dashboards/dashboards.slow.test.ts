@@ -8,7 +8,8 @@ import { expectAccessible } from '../support/accessibility.ts'
 import { launchBrowser } from '../support/browser.ts'
 import { orrery, root, startLab, type LabProcess } from '../support/lab-process.ts'
 import { layoutFaults } from '../support/layout-faults.ts'
-import { openTab } from '../support/frame.ts'
+import { chooseFromMenu, openTab, switchSide } from '../support/frame.ts'
+import { showView } from '../support/settled.ts'
 
 let lab: LabProcess
 let browser: Browser
@@ -134,7 +135,7 @@ test.each([
     .locator('.dashboard header')
     .getByRole('heading', { name: view.replace('-', ' ') })
     .waitFor()
-  await named('button', 'More').click()
+  await named('button', 'Try it').click()
   await page.getByRole('menu').waitFor()
   const commands = await page.getByRole('menuitem').locator('code').allInnerTexts()
   await page.keyboard.press('Escape')
@@ -162,9 +163,8 @@ test('a changed key opens its value', async () => {
   await named('region', 'Value').filter({ hasText: 'spread' }).waitFor()
 })
 
-test('by keyboard, the arrows step through a line’s work, Last work shows it later, and Back to now returns', async () => {
-  const focused = (role: 'button' | 'group', name: string | RegExp) =>
-    named(role, name).and(page.locator(':focus')).waitFor()
+test('by keyboard, the arrows step through a line’s work, and the switch shows it later and returns to Now', async () => {
+  const focused = (name: string) => named('button', name).and(page.locator(':focus')).waitFor()
   await go('scheduler')
   await typeCommand(page, 'kubectl run left --image=nginx; kubectl run right --image=nginx', 'pod/right created')
   await caption(/\b[12] of 2/)
@@ -175,15 +175,17 @@ test('by keyboard, the arrows step through a line’s work, Last work shows it l
   await caption(other)
   await page.keyboard.press('Enter')
   await caption(start)
+  // The list of all work stands between the arrows.
+  await page.keyboard.press('Shift+Tab')
   await page.keyboard.press('Shift+Tab')
   await page.keyboard.press('Enter')
   await caption(other)
-  await focused('button', 'Previous item of work')
+  await focused('Previous item of work')
 
   await typeCommand(page, 'kubectl create configmap idle', 'configmap/idle created')
   await pictureIn('now').waitFor()
   expect(await pictureIn('now').getAttribute('data-record')).toBeNull()
-  await named('button', /^Last work/).press('Enter')
+  await switchSide(page, 'Earlier work').press('Enter')
   const earlier = pictureIn('earlier')
     .locator('figcaption')
     .filter({ hasText: /kubectl run.*of 2/s })
@@ -192,13 +194,46 @@ test('by keyboard, the arrows step through a line’s work, Last work shows it l
   const boundAt = Date.parse((await kubectl('get', 'pod', pod!, '-o', `jsonpath=${scheduledAt}`)).stdout)
   // The decision can fall into the second before its binding.
   expect([clockText(boundAt - 1000), clockText(boundAt)]).toContain(clock)
-  await focused('group', 'Overview')
+  await focused('Earlier work')
   expect(await layoutFaults(page)).toEqual([])
   await expectAccessible(page)
 
-  await named('button', 'Back to now').press('Enter')
+  await switchSide(page, 'Now').press('Enter')
   await pictureIn('now').waitFor()
-  await page.keyboard.press('Tab')
-  await focused('button', /^Last work/)
+  await focused('Now')
+  await expectAccessible(page)
+})
+
+test('Now holds from dashboard to dashboard, until the next command', async () => {
+  await typeCommand(page, 'kubectl run first --image=nginx', 'pod/first created')
+  await caption(/first/)
+  await switchSide(page, 'Now').dblclick()
+  for (const view of ['api-server', 'etcd', 'runtime', 'nodes'] as const) {
+    await showView(page, view)
+    await pictureIn('now').waitFor()
+  }
+  expect(await named('combobox', 'Instance').inputValue()).toBe('all')
+  await switchSide(page, 'Your command').click()
+  await caption(/first/)
+  expect(await named('combobox', 'Instance').inputValue()).toMatch(/^worker-/)
+  await named('combobox', 'Instance').selectOption('all')
+  await pictureIn('now').waitFor()
+  await typeCommand(page, 'kubectl run second --image=nginx', 'pod/second created')
+  await caption(/second/)
+})
+
+test('the title line stays in place from tab to tab, and its menu has the expert’s tabs', async () => {
+  const tabs = page.locator('.dashboard > header').getByRole('tab')
+  const places = () => tabs.evaluateAll((all) => all.map((tab) => tab.getBoundingClientRect().toJSON()))
+  await switchSide(page, 'Now').click()
+  await pictureIn('now').waitFor()
+  const onPicture = await places()
+  await openTab(page, 'Log')
+  await named('tabpanel', 'Log').waitFor()
+  expect(await places()).toEqual(onPicture)
+  await chooseFromMenu(page, 'More', 'Identity')
+  await named('group', 'Identity').waitFor()
+  expect(await places()).toEqual(onPicture)
+  expect(await layoutFaults(page)).toEqual([])
   await expectAccessible(page)
 })

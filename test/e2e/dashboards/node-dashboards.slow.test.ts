@@ -3,7 +3,7 @@ import type { Browser, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { expectAccessible } from '../support/accessibility.ts'
 import { launchBrowser } from '../support/browser.ts'
-import { openTab } from '../support/frame.ts'
+import { openTab, switchSide, workList } from '../support/frame.ts'
 import { orrery, root, startLab, type LabProcess } from '../support/lab-process.ts'
 
 let lab: LabProcess
@@ -29,7 +29,7 @@ async function run(text: string): Promise<void> {
 }
 
 async function tryOffered(label: string): Promise<void> {
-  await named('button', 'More').click()
+  await named('button', 'Try it').click()
   await page.getByRole('menuitem', { name: label }).click()
   await terminalShows('kubectl')
   await run('')
@@ -141,7 +141,7 @@ test('a dashboard lists its work on all nodes, opens each item, and says when it
   await shows('work', /of 2/)
   const items = page.getByRole('menuitem', { name: /^pair-/ })
   for (const item of [items.first(), items.last()]) {
-    await named('button', 'More').press('Enter')
+    await workList(page).press('Enter')
     await expect.poll(() => items.count()).toBe(2)
     const [pod, , node] = (await item.innerText()).split(/\s+/)
     await item.press('Enter')
@@ -153,16 +153,16 @@ test('a dashboard lists its work on all nodes, opens each item, and says when it
 
   await named('combobox', 'Instance').selectOption('controlplane')
   await shows('caption', /Now.*no pod of yours/)
-  await named('button', /^Last work/).click()
+  await switchSide(page, 'Your command').click()
   await shows('caption', 'started pod pair-')
   await go('runtime')
   await shows('caption', 'built pod pair-')
 
   await run('kubectl get pods')
   await shows('caption', /Now.*has a sandbox with .*Your last command/)
-  await named('button', /^Last work/).click()
+  await switchSide(page, 'Earlier work').click()
   await shows('caption', /At \d.*kubectl create.*built pod pair-/)
-  await named('button', 'Back to now').click()
+  await switchSide(page, 'Now').click()
   await shows('caption', /Now.*has a sandbox/)
   await run('kubectl delete deployment pair')
 })

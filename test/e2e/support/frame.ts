@@ -20,11 +20,16 @@ export async function chooseFromMenu(page: Page, menu: string, item: string): Pr
   await page.getByRole('menu').waitFor({ state: 'detached' })
 }
 
-/** Goes from a dashboard's picture to one of its other tabs. */
-export async function openTab(page: Page, tab: string): Promise<void> {
-  await page.getByRole('main').getByRole('button', { name: 'More', exact: true }).click()
-  await page.getByRole('menuitem', { name: tab, exact: true }).click()
-}
+/** Opens one of the tabs in a dashboard's title line. */
+export const openTab = (page: Page, name: string): Promise<void> =>
+  page.locator('main .dashboard > header').getByRole('tab', { name, exact: true }).click()
+
+/** One side of the switch beside a dashboard's sentence. */
+export const switchSide = (page: Page, name: 'Now' | 'Your command' | 'Earlier work'): Locator =>
+  page.getByRole('group', { name: 'What the picture shows' }).getByRole('button', { name, exact: true })
+
+/** The button that lists every item of the work that a dashboard draws. */
+export const workList = (page: Page): Locator => page.getByRole('main').getByRole('button', { name: /list all work$/ })
 
 /** Shows the timeline, and returns its slider. */
 export async function openTimeline(page: Page): Promise<Locator> {

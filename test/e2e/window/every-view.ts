@@ -50,14 +50,14 @@ export async function visitEveryView(
     await go(name)
     await record(name)
     await recordMenus(name, 'main')
-    // A dashboard lists its tabs once one is open.
-    if (destination === 'components') await go(`${name}?tab=log`).then(() => read(page))
     const tabs = main.getByRole('tablist').first().getByRole('tab')
     // The first tab is the view itself.
     for (const [index, tab] of [...(await tabs.allInnerTexts()).entries()].slice(1)) {
       await tabs.nth(index).click()
       await record(`${name}, ${tab}`)
     }
+    for (const tab of destination === 'components' ? ['Configuration', 'Identity'] : [])
+      await go(`${name}?tab=${tab.toLowerCase()}`).then(() => record(`${name}, ${tab}`))
   }
   for (const route of routes) await go(route).then(() => record(route))
   for (const [resource, name] of objects) {

@@ -43,14 +43,14 @@ async function podsOf(app) {
 
 /**
  * Visits every picture. Each that took part names the subject, and the pod or its owner, and none of those names
- * another's. The others show the present. They say that they did nothing for a chosen command, and speak of the last
- * command while a pod is only selected.
+ * another's. The others show the present. They say that they did nothing for a chosen command, and for no subject
+ * while a pod is only selected.
  */
 async function expectEverywhere(subject, { metadata, spec }, strangers) {
   const app = metadata.labels.app
   const pod = `${app}-…${metadata.name.slice(-6)}`
   const idle =
-    subject === second ? /^ ?Now .*It did nothing for “kubectl create deployment”/ : /^ ?Now .*our last command/
+    subject === second ? /^ ?Now .*It did nothing for “kubectl create deployment”/ : /^ ?Now (?!.*did nothing)/
   const expected = {
     'API server': app,
     etcd: app,

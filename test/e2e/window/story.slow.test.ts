@@ -9,6 +9,7 @@ import { runInSequence } from '../../support/sequence.ts'
 import { expectAccessible } from '../support/accessibility.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
+import { switchSide } from '../support/frame.ts'
 import { bundle, startLab, type LabProcess } from '../support/lab-process.ts'
 import { illegibleTexts } from '../support/legibility.ts'
 import {
@@ -218,10 +219,10 @@ test('wording: a dashboard that did nothing for a command shows the present, and
   const present = /^ ?Now No pod is waiting for a node\. Your last command /
   await textOf(picture).toMatch(present)
   expect(await storyLine(page).count()).toBe(0)
-  await button(/^Last work/).click()
+  await switchSide(page, 'Earlier work').click()
   await textOf(picture).toMatch(/^ ?At \d.*bound web-\S+ to worker/)
-  await button('Back to now').click()
-  await textOf(picture).toMatch(present)
+  await switchSide(page, 'Now').click()
+  await textOf(picture).toMatch(/^ ?Now No pod is waiting for a node\.(?! Your last command)/)
   await go('map')
 })
 

@@ -7,7 +7,7 @@ import { mask } from '../../../preload/contract/secret-values.ts'
 import { leakIn, plantedCommands, plantingScene } from '../../support/planted-secrets.ts'
 import { chooseInMenu, soon, terminalOf } from '../desktop/window-controls.ts'
 import { hasDesktop, launchApp, type DesktopApp } from '../support/desktop-app.ts'
-import { openView } from '../support/frame.ts'
+import { openView, switchSide, workList } from '../support/frame.ts'
 import { settled } from '../support/settled.ts'
 import { goToOutcome, storyLine, storyPanel } from './walk-story.ts'
 
@@ -47,10 +47,12 @@ describe.runIf(hasDesktop)('credentials that the user types', () => {
     await goToOutcome(app.page)
   }
 
-  /** A dashboard names its subject, and its menu lists the work. */
+  /** A dashboard names its subject, and lists the work if it has several items. */
   async function expectNoneOnDashboard(place: string): Promise<void> {
     await settled(app.page)
-    await app.page.getByRole('main').getByRole('button', { name: 'More', exact: true }).click()
+    expect(leaksIn(await windowSource()), place).toEqual([])
+    if (!(await workList(app.page).isVisible())) return
+    await workList(app.page).click()
     await app.page.getByRole('menu').waitFor()
     expect(leaksIn(await windowSource()), place).toEqual([])
     await app.page.keyboard.press('Escape')
@@ -90,7 +92,7 @@ describe.runIf(hasDesktop)('credentials that the user types', () => {
     await lead.getByTitle(`password=${mask}`).waitFor()
     await expectNoneOnDashboard('api-server')
     await go('runtime')
-    await lead.getByRole('button', { name: 'Last work' }).click()
+    await switchSide(app.page, 'Earlier work').click()
     await lead.getByTitle(mask).waitFor()
     await expectNoneOnDashboard('runtime')
     for (const [route, hasText] of [

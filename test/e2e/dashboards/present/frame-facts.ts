@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core'
 export interface FrameFacts {
   /** The title line and the lines of the sentence. */
   readonly lines: number
-  /** The buttons above the picture, also those of the title line. */
+  /** The buttons above the picture, also those of the title line, without the tabs and the switch. */
   readonly buttons: number
   /** How often one of `commands` stands outside the terminal. */
   readonly mentions: number
@@ -28,7 +28,7 @@ export const frameFacts = (page: Page, commands: readonly string[]): Promise<Fra
     probe.remove()
     return {
       lines: linesOf('main .purpose') + linesOf('main figcaption p'),
-      buttons: document.querySelectorAll('main :is(.top, figcaption) button').length,
+      buttons: document.querySelectorAll('main :is(.top, figcaption) button:not([role=tab], .now-switch *)').length,
       mentions: Math.max(0, ...titles.map((title) => text.join('\n').split(title).length - 1)),
       overflow: Math.max(room.scrollHeight - room.clientHeight, room.scrollWidth - room.clientWidth),
       goldParts: [...room.querySelectorAll('*')].filter((part) => {

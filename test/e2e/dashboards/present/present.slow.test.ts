@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { componentDeclarations, viewOfComponent, type ComponentName } from '../../../../preload/contract/components.ts'
 import { until } from '../../../support/until.ts'
 import { firstEvent } from '../../support/bridge-client.ts'
+import { workList } from '../../support/frame.ts'
 import { settled } from '../../support/settled.ts'
 import { openDashboardWindow, type DashboardWindow } from './dashboard-window.ts'
 import { frameFacts } from './frame-facts.ts'
@@ -48,6 +49,8 @@ async function differences(component: ComponentName): Promise<string[]> {
 
 /** A stream sends at most a few times a second, so the picture gets that time to catch up with the paused lab. */
 async function judged(component: ComponentName): Promise<string[]> {
+  // The judges read one node's picture.
+  if ((await instanceName()) === 'all') await app.page.getByLabel('Instance').selectOption('worker-1')
   let found: string[] = []
   const agrees = async () => (found = await differences(component)).length === 0
   await until(`${component} agrees`, 15_000, agrees).catch((error) => found.length > 0 || Promise.reject(error))
@@ -62,14 +65,14 @@ async function frameFaults(component: ComponentName, line): Promise<string[]> {
   const sentence = await figure().locator('figcaption p').innerText()
   return [
     lines > 2 && `${lines} lines`,
-    buttons > 4 && `${buttons} buttons`,
+    buttons > 6 && `${buttons} buttons`,
     mentions > 1 && `the command ${mentions} times`,
     overflow > 0 && `overflows by ${overflow} px`,
     isNow && goldParts > 0 && 'gold in the present',
   ].flatMap((fault) => (fault ? `${component} frame: ${fault}: ${sentence}` : []))
 }
 
-/** Picks some items of each sort from the menu, which takes two clicks. */
+/** Picks some items of each sort from the list of work, which takes two clicks. */
 async function unreachedItems(component: ComponentName, line): Promise<string[]> {
   const subject = { type: 'command', id: line[0].id, withLine: true }
   const { groups } = await firstEvent(app.bridge, 'observe.work', { component, subject })
@@ -79,11 +82,11 @@ async function unreachedItems(component: ComponentName, line): Promise<string[]>
   const all = groups.flatMap(({ items, title }) => items.map((item, place) => ({ ...item, title, place })))
   for (const [index, { label, pick, title, place }] of all.entries()) {
     if (place >= Number(PRESENT_PICKS)) continue
-    await app.page.locator('main').getByRole('button', { name: 'More', exact: true }).click()
-    await app.page
-      .locator('[role=menuitem]:not([data-disabled])')
-      .nth(index - all.length)
-      .click()
+    // A single item is drawn unasked, and has no list.
+    if (all.length > 1) {
+      await workList(app.page).click()
+      await app.page.locator('[role=menuitem]:not([data-disabled])').nth(index).click()
+    }
     const isDrawn = async () => (await figure().getAttribute('data-record')) === `${pick.kind} ${pick.key}`
     await app.page.getByRole('menu').waitFor({ state: 'detached' })
     await until('it is drawn', 15_000, isDrawn).catch(() =>

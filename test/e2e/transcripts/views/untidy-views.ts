@@ -78,14 +78,13 @@ export function untidyViews(): void {
         await reader.read(`${name} on worker-1`, 'main')
         await readStages(reader, name)
       }
-      // A dashboard lists its tabs once one is open.
-      if (destination === 'components') {
-        await go(`${name}?tab=identity&${instance}`)
-        await page.locator('main [role=tab]').first().waitFor()
-      }
       for (const tab of (await textsOf('main [role=tab]')).slice(1).filter((each) => !unsteadyTabs.includes(each))) {
         await click('main [role=tab]', tab)
         await reader.read(`${name}, ${tab}`, destination === 'components' ? 'main [role=tabpanel]' : 'main')
+      }
+      for (const tab of destination === 'components' ? ['Configuration', 'Identity'] : []) {
+        await go(`${name}?tab=${tab.toLowerCase()}&${instance}`)
+        await reader.read(`${name}, ${tab}`, 'main .dashboard > .content')
       }
       for (const route of routes[name] ?? []) {
         await go(`${name}/${route}`)
