@@ -6,7 +6,7 @@ import InstanceSwitch from './InstanceSwitch.vue'
 import type { InstanceChoice } from './use-instance.ts'
 
 /** Says in the title line where the shown instance runs, and how it is. The mark alone says that all is well. */
-const props = defineProps<{ instance: InstanceChoice; isStandby: boolean }>()
+const props = defineProps<{ instance: InstanceChoice; isStandby: boolean | undefined }>()
 const components = useComponents()
 const chosen = computed(() => props.instance.chosen)
 const isHealthy = computed(() => chosen.value?.state === 'running')
