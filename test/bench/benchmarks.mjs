@@ -136,6 +136,12 @@ export const benchmarks = [
     args: '[ADDRESSES]',
   },
   {
+    name: 'tallies',
+    file: 'tallies.ts',
+    measures: "Heap of a component's counters under a million names",
+    args: '[NAMES]',
+  },
+  {
     name: 'refused-calls',
     file: 'refused-calls.ts',
     measures: 'Heap while a container is refused a million paths',
