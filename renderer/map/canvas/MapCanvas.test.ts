@@ -39,11 +39,11 @@ async function mapOf(objects: (nodes: ApiObject[]) => ApiObject[]) {
   onTestFinished(() => view.unmount())
   const nodes = ['node-a', 'node-b'].map((name) => objectOf('Node', name, {}, { namespace: undefined }))
   for (const object of [...nodes, ...objects(nodes)]) cluster.put(object as never)
-  return { view, isCrowded: (): boolean => view.getComponent(MapCanvas).vm.isCrowded }
+  return view
 }
 
 test('among 400 Services the broken one has a place, and the rest are counted', async () => {
-  const { view, isCrowded } = await mapOf(([node]) => [
+  const view = await mapOf(([node]) => [
     podOf('web', node!.metadata.name, {}, { labels: { app: 'web' } }),
     ...Array.from({ length: 400 }, (_, index) =>
       objectOf('Service', `service-${index}`, { spec: { selector: { app: index === 350 ? 'typo' : 'web' } } }),
@@ -54,11 +54,10 @@ test('among 400 Services the broken one has a place, and the rest are counted', 
     .toBe('389 more Services')
   expect(view.findAll('.service')).toHaveLength(11)
   await expect.poll(() => view.find('[aria-label^="Service service-350"]').exists(), soon).toBe(true)
-  expect(isCrowded()).toBe(true)
 })
 
 test('a node shows its cordon, own label, taint and its claims, and a selection lights its pods', async () => {
-  const { view, isCrowded } = await mapOf(([first, second]) => {
+  const view = await mapOf(([first, second]) => {
     const [one, other] = [first!.metadata.name, second!.metadata.name]
     const required = { nodeSelectorTerms: [{ matchFields: [{ key: 'metadata.name', operator: 'In', values: [one] }] }] }
     const volume = {
@@ -83,7 +82,6 @@ test('a node shows its cordon, own label, taint and its claims, and a selection 
   await expect
     .poll(() => texts('.machine .tag'), soon)
     .toEqual(['cordoned', 'disk=ssd', 'unmounted', 'taint gpu:NoSchedule', 'data'])
-  expect(isCrowded()).toBe(false)
   useNavigation().selectObject({ group: 'apps', kind: 'Deployment', namespace: 'default', name: 'web' })
   await expect.poll(() => texts('.lit .name')).toEqual(['web-1'])
   await view.get('[aria-label="PersistentVolumeClaim data"]').trigger('click')

@@ -114,11 +114,10 @@ const overview = computed<MapInput>((previous) => {
   return previous && JSON.stringify(previous) === JSON.stringify(next) ? previous : next
 })
 const revisionOf = useRevisions(() => props.pods)
-const { arrangement, squeeze, isCrowded } = useArrangement(
+const { arrangement, squeeze } = useArrangement(
   view,
   () => overview.value,
   () => podsByNode.value,
-  revisionOf,
 )
 /** The control plane keeps its orbits while it is the subject, and in the guide, which explains no other picture. */
 const needsOrbit = computed(
@@ -232,8 +231,6 @@ const lines = computed(() =>
   serviceLines(layout.value, services.value, cellsByNode.value, load.value, focusedService.value?.key),
 )
 defineExpose({
-  /** The user's pods or Services do not all fit by name under the orbits. */
-  isCrowded,
   /** Those that have a place, or are in the count of the rest. */
   drawnServices: computed(
     () => new Set(hasOpenPod.value ? [] : candidates.value.flatMap(({ object }) => object ?? [])),

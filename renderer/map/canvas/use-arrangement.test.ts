@@ -21,7 +21,6 @@ test('the map returns to its arrangement when the terminal gives its room back',
       view,
       () => ({ machines, services: 2 }),
       () => new Map(workers.map((name) => [name, pods as ApiObject[]])),
-      () => undefined,
     )
     const usual = arrangement.value
     isPictureSqueezed.value = true

@@ -2,10 +2,9 @@ import { computed, type ComputedRef } from 'vue'
 import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { isSystem } from '../../../main/explain/objects/workloads.ts'
 import { isPictureSqueezed } from '../../shared/stores/picture-room.ts'
-import { arrangements, chooseArrangement, chooseSqueeze, namesAll } from './arrangement.ts'
+import { arrangements, chooseArrangement, chooseSqueeze } from './arrangement.ts'
 import type { Arrangement, Demand, Squeeze } from './arrangement.ts'
 import { fitScale, layOut, type MapInput, type MapLayout } from './layout.ts'
-import type { RevisionOf } from './revisions.ts'
 
 interface Size {
   readonly width: number
@@ -17,16 +16,14 @@ type Choice = Size & { readonly arrangement: Arrangement }
 /** A line of news under the picture changes its size by less, and is no reason to choose anew. */
 const resizedPx = 80
 
-/** How the whole cluster is best arranged in `view`, and whether the user's application is too large for the orbit. */
+/** How the whole cluster is best arranged in `view`. */
 export function useArrangement(
   view: Size,
   input: () => MapInput,
   podsByNode: () => Demand['pods'],
-  revisionOf: RevisionOf,
 ): {
   arrangement: ComputedRef<Arrangement>
   squeeze: ComputedRef<Squeeze | undefined>
-  isCrowded: ComputedRef<boolean>
 } {
   function layOutAs(arrangement: Arrangement, squeeze?: Squeeze): MapLayout {
     const arranged = { ...input(), arrangement, squeeze }
@@ -51,9 +48,6 @@ export function useArrangement(
     const arrangement = chooseArrangement({ pods: podsWhere((pod) => !isSystem(pod)), layoutOf }, kept?.arrangement)
     return kept?.arrangement === arrangement ? kept : { width, height, arrangement }
   }
-  /** What a rollout adds for a while does not count. */
-  const isLasting = (pod: ApiObject): boolean =>
-    !isSystem(pod) && !pod.metadata.deletionTimestamp && revisionOf(pod)?.age !== 'old'
   return {
     arrangement: computed(() => choice.value.arrangement),
     squeeze: computed(() =>
@@ -63,10 +57,6 @@ export function useArrangement(
             podsWhere((pod) => !isSystem(pod)),
             (each) => (each ? layOutAs('orbit', each) : layoutOf('orbit')),
           ),
-    ),
-    isCrowded: computed(
-      () =>
-        view.height > 0 && choice.value.arrangement !== 'orbit' && !namesAll(layoutOf('orbit'), podsWhere(isLasting)),
     ),
   }
 }

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { Cable, Tag, TriangleAlert } from '@lucide/vue'
-import { computed, defineAsyncComponent, shallowRef, useTemplateRef, watch } from 'vue'
+import { computed, defineAsyncComponent, shallowRef, useTemplateRef } from 'vue'
 import { identityOf, referenceTo, type ApiObject, type ObjectReference } from '../../../main/explain/objects/object.ts'
 import { commandStepKey } from '../../../preload/contract/story.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
@@ -9,7 +9,6 @@ import { useKeptPicture } from '../../shared/stores/kept-picture.ts'
 import { useLesson } from '../../shared/stores/lessons.ts'
 import { mapPictures, useMapPicture } from '../../shared/stores/map-picture.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
-import { isPictureSqueezed } from '../../shared/stores/picture-room.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
 import { storyPictures } from '../../shared/stores/story-pictures.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
@@ -19,8 +18,7 @@ import MapCanvas from '../canvas/MapCanvas.vue'
 import MapFrame from '../canvas/MapFrame.vue'
 import { usePathMessages } from './path-messages.ts'
 import { isPathId, numberOf } from '../canvas/paths.ts'
-import { workloadKey } from '../../../main/api/machinery/workloads.ts'
-import { isSystem, selects } from '../../../main/explain/objects/workloads.ts'
+import { selects } from '../../../main/explain/objects/workloads.ts'
 import PictureSwitch from './PictureSwitch.vue'
 import { useSidePanel } from './use-side-panel.ts'
 import WorkloadStrip from './WorkloadStrip.vue'
@@ -91,16 +89,6 @@ function drawnAs(object: ApiObject): ObjectReference {
   return { ...referenceTo(object), ...(name && { group: '', kind: 'Service', name }) }
 }
 const touched = computed(() => step.value && written.value.map(drawnAs))
-
-/** Fewer are no application, and the cluster's picture says more about them. */
-const workloadsMin = 3
-watch(
-  () =>
-    !isPictureSqueezed.value &&
-    canvas.value?.isCrowded &&
-    new Set(cluster.pods.flatMap((pod) => (isSystem(pod) ? [] : workloadKey(pod.metadata)))).size >= workloadsMin,
-  (isTooLarge) => isTooLarge && mapPicture.offerApplication(),
-)
 </script>
 
 <template>

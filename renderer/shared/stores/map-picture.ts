@@ -47,10 +47,5 @@ export const useMapPicture = defineStore('map-picture', () => {
   return {
     shown: computed((): MapPicture => pictureAt(navigation.place) ?? (isKept.value ? 'application' : usual.value)),
     choose,
-    /** Opens Application, unless a picture has ever been chosen or the user is busy with this one. */
-    offerApplication(): void {
-      const isFree = navigation.place.path.length === 0 && !navigation.selection && !lesson.isPractising
-      if (settings.loaded && settings.mapPicture === '' && isFree) settings.mapPicture = 'application'
-    },
   }
 })

@@ -103,7 +103,7 @@ test('its cards return to their places after the terminal has squeezed it', { ti
   await poll(() => cardsInView(page)).toEqual(usual)
 })
 
-test('it opens by itself for an application that the nodes cannot show, once', { timeout: 300_000 }, async () => {
+test('it opens only when the user chooses it, and that choice is kept', { timeout: 300_000 }, async () => {
   const { page, bridge, show, apply, skip } = await open(3)
   let saved: unknown
   bridge.listen('settings.state', null, ({ layout }) => (saved = layout?.mapPicture))
@@ -111,14 +111,14 @@ test('it opens by itself for an application that the nodes cannot show, once', {
   expect(await shown(page)).toBe('Cluster')
   await apply(generatedApplication(13).manifests)
   await skip(20_000)
-  await poll(() => shown(page)).toBe('Application')
-  await button(pictures(page), 'Cluster').click()
-  await poll(async () => saved).toBe('cluster')
-  await page.evaluate(() => (location.hash = '#/map'))
-  await page.reload()
-  await page.locator('.pod').first().waitFor()
+  await page.locator('.service').first().waitFor()
   await settled(page)
   expect(await shown(page)).toBe('Cluster')
+  await button(pictures(page), 'Application').click()
+  await poll(async () => saved).toBe('application')
+  await page.evaluate(() => (location.hash = '#/map'))
+  await page.reload()
+  await poll(() => shown(page)).toBe('Application')
 })
 
 test(
