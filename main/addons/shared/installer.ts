@@ -1,10 +1,10 @@
 import type { DaemonSet, Deployment } from '../../api/generated/types.ts'
+import { addonLabel } from '../../api/machinery/addon-label.ts'
 import { parseYamlDocuments } from '../../api/machinery/codec/yaml.ts'
 import type { KubeObject } from '../../api/machinery/object.ts'
 import type { AddonSpec, CatalogueEntry } from './addon.ts'
 import type { ObjectClient } from './object-client.ts'
 
-const ownerLabel = 'orrery.example/addon'
 /** The user has applied a manifest on top, which may have added objects that depend on the add-on's. */
 const applied = 'kubectl.kubernetes.io/last-applied-configuration'
 /** Deleting these would delete the user's objects or images too. */
@@ -26,7 +26,7 @@ export function catalogueObjects(source: AddonSource, name: string): KubeObject[
     .flatMap((manifest) => readManifest(source, manifest))
     .map((object) => addon.adjust?.(object) ?? object)
     .map((object) => {
-      const labels = { ...object.metadata.labels, [ownerLabel]: name }
+      const labels = { ...object.metadata.labels, [addonLabel]: name }
       return { ...object, metadata: { ...object.metadata, labels } }
     })
 }
@@ -59,7 +59,7 @@ export class AddonInstaller {
     const found = await Promise.all(catalogueObjects(source, name).map((object) => this.#client.get(object)))
     const own = found.filter(
       (object): object is KubeObject =>
-        object?.metadata.labels?.[ownerLabel] === name && !keptKinds.includes(object.kind!),
+        object?.metadata.labels?.[addonLabel] === name && !keptKinds.includes(object.kind!),
     )
     if (own.length === 0) return
     const reason = await source.entry(name).inUse?.(this.#client)
@@ -74,7 +74,7 @@ export class AddonInstaller {
     const wanted = objects.filter(({ kind }) => kind === 'Deployment' || kind === 'DaemonSet')
     const found = (await Promise.all(wanted.map((object) => this.#client.get(object)))).filter((each) => !!each)
     if (found.length < wanted.length) return 'disabled'
-    if (!found.some(({ metadata }) => metadata.labels?.[ownerLabel] === name && !metadata.annotations?.[applied]))
+    if (!found.some(({ metadata }) => metadata.labels?.[addonLabel] === name && !metadata.annotations?.[applied]))
       return 'installed'
     return found.every(isAvailable) ? 'enabled' : 'starting'
   }

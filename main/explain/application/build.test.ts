@@ -128,6 +128,16 @@ describe('cards', () => {
     expect(application).toEqual({ cards: [], calls: [], system: { pods: 3, ready: 3 } })
   })
 
+  it.each([{ 'orrery.example/addon': 'registry' }, { 'addonmanager.kubernetes.io/mode': 'Reconcile' }])(
+    'knows an add-on by the label %o, and not by its name',
+    (labels) => {
+      const registry = [...server('registry/registry'), workload('registry/proxy', { kind: 'DaemonSet' })]
+      expect(build(...registry).cards).toHaveLength(2)
+      const installed = build(...registry.map((each) => ({ ...each, metadata: { ...each.metadata, labels } })))
+      expect(installed).toEqual({ cards: [], calls: [], system: { pods: 2, ready: 2 } })
+    },
+  )
+
   it('does not show the pods of a lost node as ready', () => {
     const conditions = [{ type: 'Ready', status: 'False' }]
     const objects = runningObjects([workload('web')]).map((each) =>

@@ -1,6 +1,10 @@
 /** What belongs to the cluster and its add-ons, and so gets no card. */
+import { addonLabel } from '../../api/machinery/addon-label.ts'
 import { gatewayGroup, type ApiObject } from '../objects/object.ts'
 import { isSystem } from '../objects/workloads.ts'
+
+/** What installs an add-on marks its objects: the lab, and Kubernetes' addon manager. Pods follow their controller. */
+const installerLabels = [addonLabel, 'addonmanager.kubernetes.io/mode']
 
 /** Where add-ons' own instructions and managed clusters install them. */
 const addonNamespace =
@@ -48,6 +52,7 @@ export const gatewayOf = ({ metadata: { labels } }: ApiObject): string | undefin
 
 export const isInfrastructure = (object: ApiObject): boolean =>
   isSystem(object) ||
+  installerLabels.some((label) => object.metadata.labels?.[label] !== undefined) ||
   addonNamespace.test(object.metadata.namespace ?? '') ||
   addonNames.includes(appName(object)) ||
   gatewayOf(object) !== undefined

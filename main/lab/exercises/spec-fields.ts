@@ -1,3 +1,4 @@
+import { addonLabel } from '../../api/machinery/addon-label.ts'
 import type { ClusterSpec } from '../../cluster/spec/spec.ts'
 import type { LabCapture } from '../../cluster/console/lab-capture.ts'
 import { catalogue } from '../../addons/table.ts'
@@ -47,6 +48,6 @@ export function specFields(spec: ClusterSpec): Record<string, unknown> {
 export function enabledAddons({ objects }: LabCapture): string[] {
   const workloads = objects.filter(({ kind }) => kind === 'Deployment' || kind === 'DaemonSet')
   return [...catalogue.keys()].filter((name) =>
-    workloads.some(({ metadata }) => metadata.labels?.['orrery.example/addon'] === name),
+    workloads.some(({ metadata }) => metadata.labels?.[addonLabel] === name),
   )
 }

@@ -1,4 +1,5 @@
 import { computed, ref, watch, type Ref } from 'vue'
+import { addonLabel } from '../../../main/api/machinery/addon-label.ts'
 import type { AddonName, AddonState } from '../../../preload/contract/addons.ts'
 import { usePath } from '../../shared/api/collection.ts'
 import { useLab } from '../../shared/stores/lab.ts'
@@ -30,7 +31,7 @@ export function useAddons(): AddonControls {
   const versions = computed(() =>
     workloads
       .flatMap(({ items }) => items.value)
-      .filter(({ metadata }) => metadata.labels?.['orrery.example/addon'])
+      .filter(({ metadata }) => metadata.labels?.[addonLabel])
       .map(({ metadata }) => metadata.resourceVersion)
       .join(),
   )

@@ -1,3 +1,4 @@
+import { addonLabel } from '../../../api/machinery/addon-label.ts'
 import { rehearsalLimits, workloadKinds } from '../../../../preload/contract/rehearsal.ts'
 import type { RehearsalTarget } from '../../../../preload/contract/rehearsal-window.ts'
 import type { LabelSelector, PodTemplateSpec, RoleBinding, StatefulSet } from '../../../api/generated/types.ts'
@@ -191,7 +192,7 @@ function referencesOf(object: Unstructured): readonly ObjectName[] {
 /** Whether a rehearsal's cluster makes this object itself. */
 function isCreatedByCluster(object: Unstructured): boolean {
   const { name = '', labels = {}, annotations = {} } = object.metadata
-  if (labels['kubernetes.io/bootstrapping'] || labels['orrery.example/addon']) return true
+  if (labels['kubernetes.io/bootstrapping'] || labels[addonLabel]) return true
   if (object.kind === 'PersistentVolume') return annotations['pv.kubernetes.io/provisioned-by'] !== undefined
   if (object.kind === 'ConfigMap') return name === 'kube-root-ca.crt'
   if (object.kind === 'ServiceAccount') return name === 'default'
