@@ -19,6 +19,8 @@ export interface Answer {
   readonly pressing?: (object: ApiObject) => boolean
   /** It fills the view as an object's picture does, and stays when the object is deleted. */
   readonly isPicture?: true
+  /** It stands in the History tab, so the Overview does not list it. */
+  readonly isInHistory?: true
   /** Loaded on first use. Takes the prop `object`, and starts its watches when mounted. */
   readonly component: Component
 }
@@ -70,6 +72,7 @@ export const answers: readonly Answer[] = [
     question: 'What changed in this rollout?',
     appliesTo: hasRevisions,
     pressing: isRollingOut,
+    isInHistory: true,
     component: lazyView(() => import('./rollout/RolloutChanges.vue')),
   },
   {

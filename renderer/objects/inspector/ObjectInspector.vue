@@ -60,7 +60,11 @@ const fault = computed(() => (finding.value?.isVictim ? undefined : finding.valu
 
 const body = useTemplateRef('body')
 const { answer: chosenAnswer, showsQuestions, ask: openAnswer, close } = useAnswer(() => body.value)
-const answer = computed(() => (gone.value && !chosenAnswer.value?.isPicture ? undefined : chosenAnswer.value))
+/** The answer that takes the Overview's place. */
+const answer = computed(() => {
+  const chosen = chosenAnswer.value
+  return chosen?.isInHistory || (gone.value && !chosen?.isPicture) ? undefined : chosen
+})
 
 const isPod = typeName(props.reference) === 'Pod'
 const isYamlFull = computed(() => navigation.filled === 'yaml')
@@ -125,10 +129,7 @@ watch(tab, (next) => {
   navigation.leaveYaml()
 })
 watch(tabs, (offered) => offered.includes(tab.value) || (tab.value = 'Overview'))
-watch(
-  () => navigation.question,
-  (id) => id && (tab.value = 'Overview'),
-)
+watch(chosenAnswer, (next) => next && (tab.value = next.isInHistory ? 'History' : 'Overview'), { immediate: true })
 defineExpose({ showsYaml: computed(() => tab.value === 'YAML') })
 </script>
 
@@ -216,7 +217,7 @@ defineExpose({ showsYaml: computed(() => tab.value === 'YAML') })
       </template>
       <YamlView v-else-if="tab === 'YAML'" :field="field" :object="object" :resource="resource" :gone="gone" />
       <EventList v-else-if="tab === 'Events'" :reference="reference" />
-      <HistoryView v-else-if="tab === 'History'" :object="object" :resource="resource" :gone="gone" />
+      <HistoryView v-else-if="tab === 'History'" :object="object" :resource="resource" :gone="gone" @ask="ask" />
       <EmptyState v-else-if="isPast" :title="`The ${tab} tab shows only the present`"
         >The other tabs follow the timeline.</EmptyState
       >

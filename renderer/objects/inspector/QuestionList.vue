@@ -12,7 +12,7 @@ const navigation = useNavigation()
 <template>
   <nav aria-label="Questions">
     <button
-      v-for="each in questionsFor(object)"
+      v-for="each in questionsFor(object).filter(({ isInHistory }) => !isInHistory)"
       :key="each.id"
       :data-question="each.id"
       :class="{ pressing: each.pressing?.(object) }"

@@ -96,6 +96,26 @@ it('opens the picture and an answer at full size, and returns the focus to the q
   inspector.unmount()
 })
 
+it("compares a workload's revisions in History, to which a link to that question leads too", async () => {
+  const { cluster } = withLab('empty')
+  await loadKinds()
+  cluster.put({ ...objectOf('Deployment', 'web', { spec: { template: {} } }), apiVersion: 'apps/v1' })
+  const navigation = useNavigation()
+  const inspector = show(Inspector)
+  const comparison = () => inspector.find('section.answer')
+  const chosenTab = (): string => inspector.get('[role=tab][aria-selected=true]').text()
+  navigation.ask('rollout', { group: 'apps', kind: 'Deployment', namespace: 'default', name: 'web' })
+  await eventually(() => expect(comparison().exists()).toBe(true))
+  expect(chosenTab()).toBe('History')
+  await click('[role=tab]', 'Overview')
+  await click('[data-entry=questions]')
+  await shownElement('[data-question=scaling]')
+  expect(inspector.find('[data-question=rollout]').exists()).toBe(false)
+  await click('[role=tab]', 'History')
+  await eventually(() => expect(comparison().exists()).toBe(true))
+  inspector.unmount()
+})
+
 it('shows events newest first', async () => {
   brokenLab()
   const navigation = useNavigation()

@@ -132,12 +132,14 @@ test('Who set this field?', async () => {
 
 test('What changed in this rollout?', async () => {
   await button('Return to the Overview').click()
-  const answer = await ask(page, 'What changed in this rollout?')
+  await page.getByRole('tab', { name: 'History' }).click()
+  const answer = page.getByRole('region', { name: 'What changed in this rollout?' })
   await shows(answer.locator('.removed'), '- image: nginx:1.27')
   await shows(answer.locator('.added'), '+ image: nginx:1.28')
   await button('Undo to 1').click()
   await page.locator('.xterm', { hasText: '--to-revision=1' }).waitFor()
   await page.keyboard.press('Enter')
+  await button('Compare at full size').click()
   await shows(part('Revision 3 (current)'), /nginx:1.27 Pods shop-\S+ shop-\S+ ReplicaSet/)
   await shows(part('Revision 2'), 'Pods None')
 })

@@ -5,6 +5,7 @@ import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import { isAvailable, isOffered } from '../../../shared/bridge/availability.ts'
 import { buildCommand } from '../../../../main/text/build-command.ts'
 import CommandHint from '../../../shared/components/CommandHint.vue'
+import { useNavigation } from '../../../shared/stores/navigation.ts'
 import { useTerminals } from '../../../shared/stores/terminals.ts'
 import { diffLines } from '../../editor/diff-lines.ts'
 import DiffLines from '../../editor/DiffLines.vue'
@@ -19,6 +20,7 @@ import { rolloutRevisions, type RolloutRevision } from './revisions.ts'
 import { useProgress } from './use-progress.ts'
 
 const props = defineProps<{ object: ApiObject }>()
+const navigation = useNavigation()
 const terminals = useTerminals()
 const { reader, loading, gaps } = useLists()
 const revisions = computed(() => rolloutRevisions(props.object, reader))
@@ -113,7 +115,10 @@ const sections = computed(() =>
         }}
       </p>
       <p v-else-if="!gaps.length" class="second">Its controller has made no revision yet.</p>
-      <div class="revisions"><SectionList :sections="sections" /></div>
+      <details v-if="to" :open="!!navigation.filled">
+        <summary class="second">Each revision’s images and pods</summary>
+        <div class="revisions"><SectionList :sections="sections" /></div>
+      </details>
     </div>
   </AnswerFrame>
 </template>
@@ -129,6 +134,12 @@ const sections = computed(() =>
 }
 .rollout {
   grid-template-columns: repeat(auto-fit, minmax(min(100%, 360px), 1fr));
+}
+summary {
+  cursor: pointer;
+}
+[open] > summary {
+  margin-bottom: var(--space-2);
 }
 .row {
   display: flex;

@@ -9,6 +9,7 @@ import type { Resource } from '../../../shared/api/discovery.ts'
 import { isAvailable, isOffered } from '../../../shared/bridge/availability.ts'
 import { useNavigation } from '../../../shared/stores/navigation.ts'
 import { usePlayer } from '../../../shared/stores/player.ts'
+import { questionsFor } from '../../answers/answers.ts'
 import DiagnosisGate from '../../diagnosis/DiagnosisGate.vue'
 import LifePicture from '../../life/LifePicture.vue'
 import { useLife } from '../../life/use-life.ts'
@@ -16,8 +17,9 @@ import PartialNotice from '../../parts/PartialNotice.vue'
 import EditList from './EditList.vue'
 import RevisionList from './RevisionList.vue'
 
-/** The picture of an object's recent life, above its diffs. */
+/** What changed in a workload's rollout, the picture of an object's recent life, and its diffs. */
 const props = defineProps<{ object: ApiObject; resource: Resource; gone: boolean }>()
+defineEmits<{ ask: [id: string] }>()
 const navigation = useNavigation()
 const player = usePlayer()
 const compactRows = 9
@@ -26,6 +28,9 @@ const { life, gaps } = useLife(
   () => (navigation.filled ? rowsMax : compactRows),
 )
 const board = computed(() => life.value && (navigation.filled ? life.value.board : compacted(life.value.board)))
+const answer = computed(() => (props.gone ? undefined : questionsFor(props.object).find((each) => each.isInHistory)))
+/** At full size, the part that the user has asked to see comes first. */
+const isLifeFirst = computed(() => navigation.filled && !navigation.question)
 
 function openStory(): void {
   const key = objectKeyOf(props.object.kind, props.object)
@@ -35,7 +40,22 @@ function openStory(): void {
 </script>
 
 <template>
-  <section class="recent" :aria-busy="life === undefined" tabindex="-1">
+  <section v-if="answer" class="answer" :aria-label="answer.question" tabindex="-1">
+    <div class="bar">
+      <h2 class="heading">{{ answer.question }}</h2>
+      <button
+        v-if="!navigation.filled"
+        class="icon-button"
+        aria-label="Compare at full size"
+        title="Compare at full size"
+        @click="$emit('ask', answer.id)"
+      >
+        <Maximize2 :size="13" />
+      </button>
+    </div>
+    <component :is="answer.component" :key="object.metadata.uid" :object="object" />
+  </section>
+  <section class="recent" :class="{ first: isLifeFirst }" :aria-busy="life === undefined" tabindex="-1">
     <DiagnosisGate>
       <div class="bar">
         <h2 class="heading">Recent life</h2>
@@ -62,14 +82,19 @@ function openStory(): void {
 </template>
 
 <style scoped>
+.answer,
 .recent,
 .edits {
   flex: none;
   padding: var(--space-2) var(--space-4);
 }
+.answer,
 .recent {
   border-bottom: 1px solid var(--hairline);
   outline: none;
+}
+.first {
+  order: -1;
 }
 .bar {
   display: flex;
