@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { X } from '@lucide/vue'
-import { computed, ref, shallowRef } from 'vue'
+import { computed, nextTick, ref, shallowRef, useTemplateRef } from 'vue'
 import CauseText from '../../shared/design/CauseText.vue'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import { call } from '../../shared/bridge/bridge.ts'
@@ -9,17 +9,21 @@ import CommandHint from '../../shared/components/CommandHint.vue'
 import ConfirmDialog from '../../shared/components/ConfirmDialog.vue'
 import { useBranches } from '../../shared/stores/branches.ts'
 import { useLab } from '../../shared/stores/lab.ts'
+import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePanel } from '../../shared/stores/panel.ts'
 import { reportFailure } from '../../shared/stores/report-failure.ts'
 import { waysBack, type Confirmed } from '../../shared/stores/confirmation.ts'
 import { perform } from './perform.ts'
 import { useShopState } from './shop-state.ts'
+import SightList from './SightList.vue'
 import { suggestions, type Action, type Suggestion } from './suggestions.ts'
+import WatchNote from './WatchNote.vue'
 
 /** The example shop's suggestions, of which one at a time shows what it does. */
 const namedFilesMax = 8
 const branches = useBranches()
 const lab = useLab()
+const navigation = useNavigation()
 const panel = usePanel()
 const shown = suggestions.map((each): Suggestion =>
   each.withoutPorts && !hostHas('hostPorts') ? { id: each.id, title: each.title, ...each.withoutPorts } : each,
@@ -29,8 +33,19 @@ const shop = useShopState()
 const isReady = computed(() => ['ready', 'degraded'].includes(lab.state?.phase ?? '') && isAvailable('api.request'))
 const actionOf = (each: Suggestion): Action => (each.undo?.isDue(shop) ? each.undo : each)
 
+/** The suggestion that was run last. A story or the inspector may cover the list, but not what to watch for. */
+const watched = shallowRef<Suggestion>()
+const isCovered = computed(() => panel.newest('example') && panel.shown !== 'example' && !navigation.filled)
+const list = useTemplateRef('list')
+
+function open(id: string | undefined): void {
+  openId.value = id
+  void nextTick(() => list.value?.querySelector('.open')?.scrollIntoView({ block: 'nearest' }))
+}
+
 function press(each: Suggestion): void {
-  openId.value = each.id
+  open(each.id)
+  watched.value = actionOf(each) === each ? each : undefined
   perform(actionOf(each)).catch(reportFailure('That did not work'))
 }
 
@@ -47,7 +62,8 @@ function putBack(confirmed: Confirmed): void {
 </script>
 
 <template>
-  <section class="panel-part example" aria-label="Things to try" tabindex="-1">
+  <WatchNote v-if="watched && isCovered" :suggestion="watched" @close="watched = undefined" />
+  <section v-show="panel.shown === 'example'" class="panel-part example" aria-label="Things to try" tabindex="-1">
     <header>
       <h2>Things to try in the shop</h2>
       <button class="icon-button" aria-label="Close" title="Close" @click="panel.remove('example')">
@@ -56,12 +72,12 @@ function putBack(confirmed: Confirmed): void {
     </header>
     <p v-if="lab.isStarting" class="second" role="status">The shop is starting…</p>
     <p v-else class="second">Its source and manifests are in <code class="fact">~/workspace/shop</code>.</p>
-    <ul>
+    <ul ref="list">
       <li v-for="each in shown" :key="each.id" :class="{ open: openId === each.id }">
         <button
           class="title"
           :aria-expanded="openId === each.id"
-          @click="openId = openId === each.id ? undefined : each.id"
+          @click="open(openId === each.id ? undefined : each.id)"
         >
           {{ each.title }}
         </button>
@@ -77,6 +93,7 @@ function putBack(confirmed: Confirmed): void {
         </button>
         <div v-if="openId === each.id" class="detail">
           <p class="second"><CauseText :text="each.watch" /></p>
+          <SightList v-if="each.sights" :sights="each.sights" />
           <CommandHint v-if="actionOf(each).command" :command="actionOf(each).command!" wrap />
         </div>
       </li>

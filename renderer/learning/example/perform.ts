@@ -35,7 +35,7 @@ function forwardedUrl(target: NonNullable<Action['page']>): Promise<string> {
 }
 
 /** Does what a suggestion's button says, with the window's own terminal, faults and views. */
-export async function perform({ command, power, page, view, usageOf, tellsCall }: Action): Promise<void> {
+export async function perform({ command, power, page, view, tellsCall }: Action): Promise<void> {
   const commands = useCommands()
   const earlier = new Set(commands.all.map(({ id }) => id))
   if (command) await useTerminals().run(command)
@@ -47,7 +47,6 @@ export async function perform({ command, power, page, view, usageOf, tellsCall }
   }
   if (page) await openLink(await forwardedUrl(page))
   if (view) useNavigation().open(placeOf(`#/${view}`))
-  if (usageOf) useNavigation().ask('usage', { group: 'apps', kind: 'Deployment', namespace: 'shop', name: usageOf })
   if (!tellsCall) return
   const ended = (): string | undefined =>
     commands.all.find(({ id, exitCode }) => !earlier.has(id) && exitCode !== undefined)?.id

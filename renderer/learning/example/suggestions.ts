@@ -1,5 +1,6 @@
 /** What the example shop suggests. This is data without imports from the window, so that tests can run it on a cluster. */
 import type { Deployment } from '../../../main/api/generated/types.ts'
+import type { ComponentName } from '../../../preload/contract/components.ts'
 import { code, prose, type Prose } from '../../../main/text/marked-text.ts'
 
 /** What a button does, in the order of these fields. */
@@ -13,8 +14,6 @@ export interface Action {
   readonly page?: { readonly namespace: string; readonly object: string; readonly port: number }
   /** A route, such as `map/application`. */
   readonly view?: string
-  /** Opens the chart of usage of this Deployment of the shop. */
-  readonly usageOf?: string
   /** Opens the story of the command's call when it ends. */
   readonly tellsCall?: true
 }
@@ -25,11 +24,18 @@ export interface ShopState {
   isPoweredOff(zone: string): boolean
 }
 
+/** What a component's dashboard shows on Now while a suggestion takes effect. */
+export interface Sight {
+  readonly component: ComponentName
+  readonly shows: Prose
+}
+
 export interface Suggestion extends Action {
   readonly id: string
   readonly title: string
   /** What to watch for. Names stand between backticks. */
   readonly watch: Prose
+  readonly sights?: readonly Sight[]
   /** Ends the suggestion's fault. It takes the place of the suggestion's own action while it `isDue`. */
   readonly undo?: Action & { isDue(shop: ShopState): boolean }
   /** For a host that cannot open a port on the user's computer. */
@@ -69,9 +75,14 @@ export const suggestions: readonly Suggestion[] = [
     label: 'Start',
     command: 'kubectl -n visitors create job rush-$RANDOM --from=cronjob/rush',
     view: application,
-    usageOf: 'storefront',
     watch:
       'The rush lasts two minutes. Within a minute, the autoscaler adds `storefront` pods. It removes them afterwards.',
+    sights: [
+      { component: 'kube-proxy', shows: 'How the connections to `catalogue` spread over its pods' },
+      { component: 'dns', shows: 'Which names are asked most, and by whom' },
+      { component: 'kubelet', shows: 'What each node uses, against its requests' },
+      { component: 'scheduler', shows: 'Where the new pods go' },
+    ],
   },
   {
     id: 'cache',
@@ -80,6 +91,7 @@ export const suggestions: readonly Suggestion[] = [
     command: 'kubectl -n shop scale deployment cache --replicas=0',
     view: application,
     watch: 'The calls to `cache` fail. Orders still succeed, because `catalogue` then asks the database.',
+    sights: [{ component: 'kube-proxy', shows: 'The refused connections to `cache`' }],
     undo: {
       label: 'Bring it back',
       command: 'kubectl apply -f ~/workspace/shop/manifests/cache.yaml',
@@ -93,6 +105,7 @@ export const suggestions: readonly Suggestion[] = [
     command: 'kubectl -n shop delete pod database-0',
     view: application,
     watch: 'No order can be placed for a few seconds. The new pod gets the same claim, so it has every earlier order.',
+    sights: [{ component: 'controllers', shows: 'What the StatefulSet controller writes' }],
   },
   {
     id: 'backup',
@@ -101,6 +114,10 @@ export const suggestions: readonly Suggestion[] = [
     command: 'kubectl -n shop create job backup-$RANDOM --from=cronjob/backup',
     view: application,
     watch: 'A Job copies the orders to the claim `backups`, in another zone. The CronJob does this every ten minutes.',
+    sights: [
+      { component: 'scheduler', shows: 'Where the Job’s pod goes, and how long that takes' },
+      { component: 'etcd', shows: 'Which keys are written most' },
+    ],
   },
   {
     id: 'policy',
@@ -117,6 +134,10 @@ export const suggestions: readonly Suggestion[] = [
     power: { zone, isOn: false },
     view: 'map/cluster',
     watch: prose`Some visits fail for about 50 seconds, until the node of ${code(zone)} is NotReady. Then the other zones serve them all.`,
+    sights: [
+      { component: 'kubelet', shows: 'All nodes side by side' },
+      { component: 'controllers', shows: 'Which controllers react, and what they write' },
+    ],
     undo: { label: 'Power on', power: { zone, isOn: true }, isDue: (shop) => shop.isPoweredOff(zone) },
   },
   {
@@ -126,6 +147,10 @@ export const suggestions: readonly Suggestion[] = [
     command: 'sh ~/workspace/shop/bad-release.sh',
     view: application,
     watch: 'The new `orders` pod crashes, so the rollout stops and the old pods keep serving. Problems shows why.',
+    sights: [
+      { component: 'kubelet', shows: 'The new pod’s restarts, on its node' },
+      { component: 'runtime', shows: 'Its container’s starts and exits, on that node' },
+    ],
     undo: {
       label: 'Roll back',
       command: 'kubectl apply -f ~/workspace/shop/manifests/orders.yaml',
@@ -141,5 +166,6 @@ export const suggestions: readonly Suggestion[] = [
     view: application,
     watch:
       'This edits one line, builds an image and rolls it out, and no visit fails. You can change any service in this way.',
+    sights: [{ component: 'api-server', shows: 'Who writes what during a rollout' }],
   },
 ]

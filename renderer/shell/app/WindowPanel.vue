@@ -94,7 +94,7 @@ watch([() => panel.shown, () => panel.previous], async () => {
       <ReplayPanel v-if="replay.exists" />
       <BreakpointPanel v-if="hit" v-show="panel.shown === 'breakpoint'" :hit="hit" />
       <ExercisePanel v-if="exercise.state" v-show="panel.shown === 'exercise'" :state="exercise.state" />
-      <ExamplePanel v-if="lab.state?.example" v-show="panel.shown === 'example'" />
+      <ExamplePanel v-if="lab.state?.example" />
       <div :ref="setSlot" class="slot" />
       <FieldReference v-if="fieldReference.isOpen" v-show="panel.shown === 'fields'" />
       <ManualPanel v-if="panel.shown === 'manual'" />

@@ -12,6 +12,7 @@ export async function walkExample(page: Page, bridge: Bridge): Promise<void> {
   const order = async (): Promise<void> => {
     await button('Order: Follow one order').click()
     await page.getByRole('heading', { name: /201 Created/ }).waitFor()
+    await page.getByRole('note', { name: 'What to watch' }).getByText('Follow one order').waitFor()
     await button('Back to Things to try').click()
   }
   const path = 'shop/services/storefront/page.js'
