@@ -221,6 +221,13 @@ export const benchmarks = [
     args: '[NODES:PODS] [COMPONENT…]',
   },
   {
+    name: 'rush',
+    file: 'rush.ts',
+    baseline: 'optional',
+    measures: "The app's CPU with each dashboard open on Now, in the example shop during a rush",
+    args: '[SECONDS [COMPONENT…]]',
+  },
+  {
     name: 'map',
     file: 'map.ts',
     baseline: 'optional',
