@@ -1,3 +1,4 @@
+# As in minikube, the addon manager's label marks the workloads, their pods and the Service as the cluster's own.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -13,19 +14,19 @@ spec:
 ---
 apiVersion: v1
 kind: Service
-metadata: { name: registry, namespace: registry }
+metadata: { name: registry, namespace: registry, labels: { addonmanager.kubernetes.io/mode: EnsureExists } }
 spec:
   selector: { app: registry }
   ports: [{ name: http, port: 5000 }]
 ---
 apiVersion: apps/v1
 kind: Deployment
-metadata: { name: registry, namespace: registry }
+metadata: { name: registry, namespace: registry, labels: { addonmanager.kubernetes.io/mode: EnsureExists } }
 spec:
   selector: { matchLabels: { app: registry } }
   strategy: { type: Recreate }
   template:
-    metadata: { labels: { app: registry } }
+    metadata: { labels: { app: registry, addonmanager.kubernetes.io/mode: EnsureExists } }
     spec:
       # A local volume ties the pod to its node, and workers get drained.
       tolerations: [{ key: node-role.kubernetes.io/control-plane, effect: NoSchedule }]
@@ -60,11 +61,11 @@ data:
 # Nodes do not resolve Service names, so each one gets the registry on its own loopback address.
 apiVersion: apps/v1
 kind: DaemonSet
-metadata: { name: registry-proxy, namespace: registry }
+metadata: { name: registry-proxy, namespace: registry, labels: { addonmanager.kubernetes.io/mode: EnsureExists } }
 spec:
   selector: { matchLabels: { app: registry-proxy } }
   template:
-    metadata: { labels: { app: registry-proxy } }
+    metadata: { labels: { app: registry-proxy, addonmanager.kubernetes.io/mode: EnsureExists } }
     spec:
       hostNetwork: true
       tolerations: [{ operator: Exists }]

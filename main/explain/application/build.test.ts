@@ -131,10 +131,11 @@ describe('cards', () => {
   it.each([{ 'orrery.example/addon': 'registry' }, { 'addonmanager.kubernetes.io/mode': 'Reconcile' }])(
     'knows an add-on by the label %o, and not by its name',
     (labels) => {
+      // The DaemonSet has a pod on each of three nodes.
       const registry = [...server('registry/registry'), workload('registry/proxy', { kind: 'DaemonSet' })]
       expect(build(...registry).cards).toHaveLength(2)
       const installed = build(...registry.map((each) => ({ ...each, metadata: { ...each.metadata, labels } })))
-      expect(installed).toEqual({ cards: [], calls: [], system: { pods: 2, ready: 2 } })
+      expect(installed).toEqual({ cards: [], calls: [], system: { pods: 4, ready: 4 } })
     },
   )
 

@@ -3,9 +3,6 @@ import { addonLabel } from '../../api/machinery/addon-label.ts'
 import { gatewayGroup, type ApiObject } from '../objects/object.ts'
 import { isSystem } from '../objects/workloads.ts'
 
-/** What installs an add-on marks its objects: the lab, and Kubernetes' addon manager. Pods follow their controller. */
-const installerLabels = [addonLabel, 'addonmanager.kubernetes.io/mode']
-
 /** Where add-ons' own instructions and managed clusters install them. */
 const addonNamespace =
   /^(?:ingress-nginx|nginx-gateway|nginx-ingress|traefik|cert-manager|kube-flannel|tigera-operator|calico-apiserver|(?:calico|metallb|gateway|envoy-gateway|istio|gmp|gatekeeper)-system|(?:gke-managed|openshift)-.*)$/
@@ -52,7 +49,7 @@ export const gatewayOf = ({ metadata: { labels } }: ApiObject): string | undefin
 
 export const isInfrastructure = (object: ApiObject): boolean =>
   isSystem(object) ||
-  installerLabels.some((label) => object.metadata.labels?.[label] !== undefined) ||
+  object.metadata.labels?.[addonLabel] !== undefined ||
   addonNamespace.test(object.metadata.namespace ?? '') ||
   addonNames.includes(appName(object)) ||
   gatewayOf(object) !== undefined

@@ -3,10 +3,10 @@ import type { ApiObject } from './object.ts'
 
 export { isSystemNamespace }
 
-/** Whether an object is in a system namespace, or is the `kubernetes` Service. */
+/** Whether an object is in a system namespace, has the label of Kubernetes' addon manager, or is the `kubernetes` Service. */
 export function isSystem({ kind, metadata }: ApiObject): boolean {
   if (kind === 'Service' && metadata.namespace === 'default') return metadata.name === 'kubernetes'
-  return isSystemNamespace(metadata.namespace ?? '')
+  return isSystemNamespace(metadata.namespace ?? '') || !!metadata.labels?.['addonmanager.kubernetes.io/mode']
 }
 
 /** Groups pods by node ('' for unscheduled), user pods first. Unchanged arrays are reused to avoid re-rendering. */

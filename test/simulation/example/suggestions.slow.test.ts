@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { isSystem } from '../../../main/explain/objects/workloads.ts'
 import type { Chapter } from '../../../preload/contract/story.ts'
 import { suggestions, type Action } from '../../../renderer/learning/example/suggestions.ts'
 import { runInSequence } from '../../support/sequence.ts'
@@ -151,6 +152,13 @@ test('there are ten suggestions, and the new shop is healthy', async () => {
   expect(commands.list().filter(({ origin }) => origin !== 'cluster')).toEqual([])
   await ok('sleep 30')
   expect(shop.flaws()).toEqual([])
+})
+
+test("the registry counts as the cluster's own, and the shop does not", async () => {
+  const marks = async (namespace: string): Promise<Set<boolean>> =>
+    new Set(JSON.parse(await ok(`kubectl -n ${namespace} get all -o json`)).items.map(isSystem))
+  expect(await marks('registry')).toEqual(new Set([true]))
+  expect(await marks('shop')).toEqual(new Set([false]))
 })
 
 test.each(suggestions)(
