@@ -20,7 +20,7 @@ function show({ component }: Sight): void {
 <template>
   <ul class="sights" aria-label="Where to watch">
     <li v-for="each in sights" :key="each.component">
-      <button class="link" :aria-current="subject.component === each.component" @click="show(each)">
+      <button :aria-current="subject.component === each.component" @click="show(each)">
         {{ componentDeclarations[each.component].title }}
       </button>
       <span class="second"><CauseText :text="each.shows" /></span>
@@ -42,7 +42,10 @@ li {
   align-items: baseline;
 }
 button {
+  color: var(--accent-text);
   text-align: left;
+  text-decoration: underline;
+  text-underline-offset: 3px;
 }
 [aria-current='true'] {
   font-weight: 600;

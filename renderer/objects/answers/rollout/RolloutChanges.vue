@@ -43,8 +43,8 @@ const to = choice(0)
 const changes = computed(() =>
   from.value && to.value ? diffLines(formatYaml(from.value.template), formatYaml(to.value.template)) : [],
 )
-const titleOf = (revision: RolloutRevision): string =>
-  `Revision ${revision.number}${revision === revisions.value[0] ? ' (current)' : ''}`
+const numberOf = (revision: RolloutRevision): string =>
+  `${revision.number}${revision === revisions.value[0] ? ' (current)' : ''}`
 const isPaused = computed(() => valueAt(props.object, 'spec.paused') === true)
 const undo = computed(() => {
   const target = [from.value, to.value].find((each) => each !== revisions.value[0])
@@ -58,7 +58,7 @@ const undo = computed(() => {
 })
 const sections = computed(() =>
   revisions.value.map((revision) =>
-    factList(titleOf(revision), [
+    factList(`Revision ${numberOf(revision)}`, [
       { label: 'Images', value: lines(revision.template.spec?.containers?.map(({ image }) => image)) },
       { label: 'Change cause', value: words(revision.cause) },
       {
@@ -83,12 +83,17 @@ const sections = computed(() =>
     <div class="rollout">
       <div v-if="from && to" class="comparison">
         <div class="row">
-          <select v-model="from" class="field" aria-label="Compare from">
-            <option v-for="each in revisions" :key="each.source.metadata.uid" :value="each">{{ titleOf(each) }}</option>
+          <span class="second">Revision</span>
+          <select v-model="from" class="field" aria-label="Compare from revision">
+            <option v-for="each in revisions" :key="each.source.metadata.uid" :value="each">
+              {{ numberOf(each) }}
+            </option>
           </select>
           <span class="third" aria-hidden="true">→</span>
-          <select v-model="to" class="field" aria-label="Compare to">
-            <option v-for="each in revisions" :key="each.source.metadata.uid" :value="each">{{ titleOf(each) }}</option>
+          <select v-model="to" class="field" aria-label="Compare to revision">
+            <option v-for="each in revisions" :key="each.source.metadata.uid" :value="each">
+              {{ numberOf(each) }}
+            </option>
           </select>
         </div>
         <div v-if="changes.length" class="diff selectable" role="group" aria-label="Changes to the pod template">
@@ -150,6 +155,9 @@ select,
 .row .command {
   flex: 1;
   min-width: 0;
+}
+select {
+  flex-basis: auto;
 }
 .diff {
   padding: 4px 0;
