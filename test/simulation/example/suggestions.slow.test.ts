@@ -155,8 +155,18 @@ test('there are ten suggestions, and the new shop is healthy', async () => {
 })
 
 test("the registry counts as the cluster's own, and the shop does not", async () => {
-  const marks = async (namespace: string): Promise<Set<boolean>> =>
-    new Set(JSON.parse(await ok(`kubectl -n ${namespace} get all -o json`)).items.map(isSystem))
+  async function marks(namespace: string): Promise<Set<boolean>> {
+    const lines = await ok(
+      `kubectl -n ${namespace} get all -o jsonpath='{range .items[*]}{.metadata.labels}{"\\n"}{end}'`,
+    )
+    const labels = lines
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line || '{}'))
+    return new Set(
+      labels.map((each) => isSystem({ apiVersion: '', kind: '', metadata: { name: '', namespace, labels: each } })),
+    )
+  }
   expect(await marks('registry')).toEqual(new Set([true]))
   expect(await marks('shop')).toEqual(new Set([false]))
 })

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { Maximize2 } from '@lucide/vue'
-import { computed } from 'vue'
+import { computed, useTemplateRef, watch } from 'vue'
 import { objectKeyOf } from '../../../../main/api/machinery/component-record.ts'
 import type { ApiObject } from '../../../../main/explain/objects/object.ts'
 import { compacted } from '../../../../main/explain/story/storyboard/life/compact.ts'
@@ -31,6 +31,12 @@ const board = computed(() => life.value && (navigation.filled ? life.value.board
 const answer = computed(() => (props.gone ? undefined : questionsFor(props.object).find((each) => each.isInHistory)))
 /** At full size, the part that the user has asked to see comes first. */
 const isLifeFirst = computed(() => navigation.filled && !navigation.question)
+const [answerPart, lifePart] = [useTemplateRef('answer-part'), useTemplateRef('life-part')]
+watch(
+  () => navigation.filled,
+  (filled) => filled && (isLifeFirst.value ? lifePart : answerPart).value?.scrollIntoView({ block: 'start' }),
+  { flush: 'post' },
+)
 
 function openStory(): void {
   const key = objectKeyOf(props.object.kind, props.object)
@@ -40,7 +46,7 @@ function openStory(): void {
 </script>
 
 <template>
-  <section v-if="answer" class="answer" :aria-label="answer.question" tabindex="-1">
+  <section v-if="answer" ref="answer-part" class="answer" :aria-label="answer.question" tabindex="-1">
     <div class="bar">
       <h2 class="heading">{{ answer.question }}</h2>
       <button
@@ -55,7 +61,7 @@ function openStory(): void {
     </div>
     <component :is="answer.component" :key="object.metadata.uid" :object="object" />
   </section>
-  <section class="recent" :class="{ first: isLifeFirst }" :aria-busy="life === undefined" tabindex="-1">
+  <section ref="life-part" class="recent" :class="{ first: isLifeFirst }" :aria-busy="life === undefined" tabindex="-1">
     <DiagnosisGate>
       <div class="bar">
         <h2 class="heading">Recent life</h2>

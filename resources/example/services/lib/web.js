@@ -18,7 +18,7 @@ function serve(routes) {
     // The probes ask only about this process. If they checked the database, its failure would take every pod out.
     if (request.url === '/healthz') return response.end('ok\n')
     const started = Date.now()
-    const client = `${request.socket.remoteAddress}:${request.socket.remotePort}`
+    const client = `${request.socket.remoteAddress.replace('::ffff:', '')}:${request.socket.remotePort}`
     const name = `${request.method} ${request.url.split('?')[0]}`
     let answer = json(404, { error: 'There is no such page' })
     try {
