@@ -64,7 +64,8 @@ const plugins: readonly (readonly [name: string, plugin: Plugin<readonly Directi
 
 /** Builds a server block's plugin chain. */
 export function answerChain(directives: readonly Directive[], zones: readonly string[], parts: ChainParts): DnsHandler {
-  let chain: DnsHandler = ({ attempt }) => {
+  let chain: DnsHandler = ({ attempt, handler }) => {
+    if (handler) handler.plugin = ''
     if (attempt) attempt.unhandled = true
     return Promise.resolve(serverFailure)
   }
@@ -84,6 +85,7 @@ export function answeringPlugins(directives: readonly Directive[]): string[] {
 function recorded(plugin: string, handler: DnsHandler): DnsHandler {
   return (question) => {
     const { attempt, name } = question
+    if (question.handler) question.handler.plugin = plugin
     attempt?.plugins.push(plugin)
     if (attempt && name !== attempt.name && name !== normalName(attempt.name)) attempt.rewritten = name
     return handler(question)

@@ -18,9 +18,18 @@ export function serverView(
       .flatMap(({ args }) => (args.length > 0 ? args.map(normalName) : block.zones)),
   )
   const services = zones.length > 0 ? (records?.services() ?? []).filter((each) => !isAliasOfAddress(each)) : []
+  const directives = blocks.flatMap((block) => block.directives)
+  const domain = zones.find((zone) => !zone.endsWith('.arpa'))
+  const cacheOptions = directives.filter(({ name }) => name === 'cache').flatMap(({ block }) => block)
+  const isDisabled = (kind: string): boolean =>
+    cacheOptions.some(
+      ([option, which, ...names]) =>
+        option === 'disable' && which === kind && names.some((name) => normalName(name) === domain),
+    )
   return {
-    plugins: answeringPlugins(blocks.flatMap(({ directives }) => directives)),
-    domain: zones.find((zone) => !zone.endsWith('.arpa')),
+    plugins: answeringPlugins(directives),
+    domain,
+    ...(isDisabled('success') && isDisabled('denial') && { isDomainUncached: true }),
     synced: records?.synced() ?? true,
     serviceCount: services.length,
     services: [...services]

@@ -1,14 +1,17 @@
+import { dnsQueries, type QueryLabel } from '../../../preload/contract/topics/network-tallies.ts'
 import { InformerSet } from '../../api/client/informer.ts'
 import type { ApiClient } from '../../api/client/contract.ts'
 import { textResponse, type HttpResponse } from '../../kernel/http.ts'
 import { serveWeb } from '../../kernel/web-server.ts'
 import type { Connection, Protocol } from '../../kernel/network/connection.ts'
+import type { Tally } from '../../kernel/tally.ts'
 import type { DaemonHost } from '../../node/network/daemon-host.ts'
 import { answerChain, type DnsHandler, type ChainParts } from './answer-chain.ts'
 import { informerRecords, type InformerRecords } from './cluster-records.ts'
 import { normalName, zoneOf, type Directive, type ServerBlock } from './corefile.ts'
 import type { DnsFrame, DnsQuestion, DnsReply } from '../../node/network/dns/message.ts'
 import { lookupLogOf } from '../../node/network/dns/lookup-log.ts'
+import { metricsText } from './metrics.ts'
 import { serverView } from './server-view.ts'
 import { validateCorefile } from './corefile-validation.ts'
 
@@ -40,7 +43,7 @@ const loopProbeMs = 30_000
 export class DnsServer {
   readonly #host: DaemonHost
   readonly #options: DnsServerOptions
-  readonly #counts = new Map<string, number>()
+  readonly #queries: Tally<QueryLabel, QueryLabel>
   /** Zones by the names of the loop plugin's probes. */
   readonly #probes = new Map<string, string>()
   #blocks: readonly ActiveBlock[] = []
@@ -51,6 +54,7 @@ export class DnsServer {
   constructor(host: DaemonHost, options: DnsServerOptions) {
     this.#host = host
     this.#options = options
+    this.#queries = host.kernel.tallies.open(dnsQueries, host.stack.machine, host.scope)
   }
 
   /** Loads a new Corefile. If it is invalid, throws CorefileError and keeps the old one. */
@@ -149,9 +153,19 @@ export class DnsServer {
       }
       const askedAt = this.#host.clock.now()
       this.#host.clock.after(answerMs, () => {
-        void this.#answer(question, port).then(({ reply, block }) => {
+        const handler = { plugin: '' }
+        void this.#answer({ ...question, handler }, port).then(({ reply, block }) => {
           const bytes = 64 + 16 * reply.answers.length
-          this.#count(question, protocol, reply, block)
+          this.#queries.add({
+            port: String(block?.port ?? 53),
+            zone: block?.zones[0] ?? '',
+            protocol,
+            type: question.type,
+            status: reply.status,
+            plugin: handler.plugin,
+            server: this.#host.stack.name,
+            name: question.name,
+          })
           if (block?.isLogged(normalName(question.name), reply))
             this.#log(connection, protocol, question, reply, bytes, askedAt)
           connection.send({ kind: 'dns', label: `${reply.status} ${question.name}`, bytes, body: reply })
@@ -216,33 +230,7 @@ export class DnsServer {
     }
     page('health', ':8080', '/health', () => textResponse(200, 'OK'))
     page('ready', ':8181', '/ready', () => (this.isReady ? textResponse(200, 'OK') : textResponse(503, 'kubernetes')))
-    page('prometheus', 'localhost:9153', '/metrics', () => textResponse(200, this.#metrics()))
-  }
-
-  #count(question: DnsQuestion, protocol: Protocol, { status }: DnsReply, block: ActiveBlock | undefined): void {
-    const where = `server="dns://:${block?.port ?? 53}",view="",zone="${block?.zones[0] ? `${block.zones[0]}.` : '.'}"`
-    for (const key of [
-      `requests_total{family="1",proto="${protocol}",${where.replace(',view', `,type="${question.type}",view`)}}`,
-      `responses_total{plugin="",rcode="${status}",${where}}`,
-    ])
-      this.#counts.set(key, (this.#counts.get(key) ?? 0) + 1)
-  }
-
-  #metrics(): string {
-    const samples = (name: string): string[] =>
-      [...this.#counts]
-        .filter(([key]) => key.startsWith(name))
-        .sort(([a], [b]) => (a < b ? -1 : 1))
-        .map(([key, count]) => `coredns_dns_${key} ${count}`)
-    return [
-      '# HELP coredns_dns_requests_total Counter of DNS requests made per zone, protocol and family.',
-      '# TYPE coredns_dns_requests_total counter',
-      ...samples('requests_total'),
-      '# HELP coredns_dns_responses_total Counter of response status codes.',
-      '# TYPE coredns_dns_responses_total counter',
-      ...samples('responses_total'),
-      '',
-    ].join('\n')
+    page('prometheus', 'localhost:9153', '/metrics', () => textResponse(200, metricsText([...this.#queries.totals()])))
   }
 }
 

@@ -14,6 +14,7 @@ import { runtimeState } from '../../node/runtime/state.ts'
 import { inodeAt } from '../../node/runtime/files/archive.ts'
 import { FileInode } from '../../node/runtime/files/inode.ts'
 import { dnsResolver } from '../../node/network/dns/client.ts'
+import { countConnections } from '../../node/proxy/rule-activity.ts'
 import { policyAgent } from '../../node/network/policy/policy-agent.ts'
 import { NodePodNetwork } from '../../node/network/pod-network.ts'
 import { placeholder } from '../../programs/servers/placeholder.ts'
@@ -307,6 +308,7 @@ export class ClusterNode {
 
   /** Boots the machine for the first time. If it has yet to join the cluster, its kubelet is not started. */
   boot(): void {
+    countConnections(this.machine)
     this.systemd.boot(this.#joins ? ['kubelet'] : [])
   }
 
@@ -374,6 +376,7 @@ export class ClusterNode {
   powerOn(): void {
     if (this.machine.poweredOn) return
     this.machine.powerOn()
+    countConnections(this.machine)
     runtimeState(this.machine).readHostname()
     this.systemd.boot()
   }

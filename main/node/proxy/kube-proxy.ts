@@ -204,7 +204,6 @@ export class KubeProxy {
         port: rules.port,
         nodePort: rules.nodePort,
         endpoints: internalEndpoints(rules),
-        connections: this.#rules.connections(rules.name),
       })),
       iptables: this.text().slice(0, 100_000),
     }

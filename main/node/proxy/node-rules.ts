@@ -6,7 +6,7 @@ import type { Scope } from '../../kernel/scope.ts'
 import type { Random } from '../../kernel/random.ts'
 import { ipvsChoice } from './ipvs-schedulers.ts'
 import type { ProxyMode } from './proxy-mode.ts'
-import { ruleDecisions, ruleListenersOf, type RuleDecision } from './rule-activity.ts'
+import { noteDecision, ruleListenersOf } from './rule-activity.ts'
 import {
   externalEndpoints,
   familyOf,
@@ -69,8 +69,6 @@ export class NodeRules {
   readonly #affinity = new Map<string, Affinity>()
   /** Connections to node ports on loopback, for kube-proxy's metrics. */
   loopbackNodePortCount = 0
-  /** Connections sent to an endpoint, by service port. */
-  readonly #counts = new Map<string, number>()
 
   constructor(stack: NetworkStack) {
     this.stack = stack
@@ -104,10 +102,6 @@ export class NodeRules {
   /** The rules of one Service (`namespace/name`). */
   rulesFor(service: string): readonly ServicePortRules[] {
     return this.#services.get(service) ?? []
-  }
-
-  connections(name: string): number {
-    return this.#counts.get(name) ?? 0
   }
 
   /** Replaces the rules of one service (`namespace/name`); an empty list removes them. */
@@ -190,14 +184,13 @@ export class NodeRules {
       ...(target.isNodePort && { isNodePort: true }),
       ...(isStale && { isStale: true }),
     })
+    this.#changed()
+    noteDecision(flow, { node: this, rules, choices: endpoint ? endpoints : [] }, endpoint ?? obstacle!)
     if (!endpoint) {
-      this.#decided(flow, { rules, choices: [] })
       flow.stoppedBy = obstacle
       return rules.anyEndpoints ? 'drop' : 'reject'
     }
     if (rules.affinitySeconds > 0) this.#keep(rules, flow.sourceAddress, endpoint)
-    this.#counts.set(rules.name, (this.#counts.get(rules.name) ?? 0) + 1)
-    this.#decided(flow, { rules, choices: endpoints })
     const isHairpin = endpoint.address === flow.sourceAddress
     if (
       isHairpin ||
@@ -208,11 +201,6 @@ export class NodeRules {
       flow.sourceAddress = own
     }
     return 'accept'
-  }
-
-  #decided(flow: Flow, decision: Omit<RuleDecision, 'node'>): void {
-    ruleDecisions.set(flow, { node: this, ...decision })
-    this.#changed()
   }
 
   #changed(): void {

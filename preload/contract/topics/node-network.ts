@@ -110,6 +110,8 @@ export interface DnsServerView {
   readonly plugins: readonly string[]
   /** The kubernetes plugin's zone. */
   readonly domain?: string
+  /** The cache plugin is told to keep no reply for that zone. */
+  readonly isDomainUncached?: true
   readonly synced: boolean
   readonly serviceCount: number
   readonly services: readonly DnsServiceRecord[]

@@ -165,5 +165,4 @@ export interface ProxyRules {
   /** 0 = none. */
   readonly nodePort: number
   readonly endpoints: readonly { readonly address: string; readonly port: number; readonly local: boolean }[]
-  readonly connections: number
 }

@@ -3,7 +3,7 @@ import type { CallOrigin } from '../../../kernel/network/call-watcher.ts'
 import type { Connection } from '../../../kernel/network/connection.ts'
 import type { FlowObserver } from '../../../kernel/network/flow.ts'
 import type { NetworkStack } from '../../../kernel/network/stack.ts'
-import { lookupLogOf, observeAttempt, type DnsSearch } from './lookup-log.ts'
+import { isLabelQuery, lookupLogOf, observeAttempt, type DnsSearch } from './lookup-log.ts'
 import { reportLookup, reportLostLookup } from './report-lookup.ts'
 import { upstreamReply, type DnsFrame, type DnsQuestion, type DnsReply } from './message.ts'
 
@@ -33,13 +33,18 @@ export const dnsResolver = {
     const { name, type } = question
     const reply = queryDns(stack, server, { name, type, attempt }, 53, observeAttempt(attempt, call, observer), origin)
     log.check(attempt)
+    const end = (answer: DnsReply | undefined): void => {
+      log.end(attempt, answer)
+      if (server !== routerAddress && !isLabelQuery({ stack, origin }, type, search))
+        log.counter.replied(stack, question, search ?? { name, candidates: [name] }, answer)
+    }
     reply.then(
       (answer) => {
-        log.end(attempt, answer)
+        end(answer)
         reportLookup({ stack, origin, call }, question, search, answer)
       },
       () => {
-        log.end(attempt, undefined)
+        end(undefined)
         reportLostLookup({ stack, origin, call }, question, search)
       },
     )

@@ -11,6 +11,7 @@ import type { CallSource } from '../../../kernel/network/call-watcher.ts'
 import type { FlowObserver } from '../../../kernel/network/flow.ts'
 import type { Network } from '../../../kernel/network/network.ts'
 import { shortText } from '../../../kernel/short-text.ts'
+import { LookupCounter } from './lookup-counter.ts'
 import type { DnsQuestion, DnsReply } from './message.ts'
 import type { CallTrace } from '../../../kernel/network/call-trace.ts'
 import { endOf } from '../../../kernel/network/hop.ts'
@@ -35,14 +36,23 @@ const errorMax = 170
 const namesMax = 33
 const nameLengthMax = 300
 
+/** A reverse query without a search is a tool's own, made to label an address. */
+export const isLabelQuery = ({ origin }: CallSource, type: string, search: DnsSearch | undefined): boolean =>
+  !search && type === 'PTR' && origin?.argv?.[0] !== 'dig'
+
 /** A cluster's lookups in progress and its DNS servers, for the history and the dashboard. */
 export class LookupLog {
+  readonly counter: LookupCounter
   readonly listeners = new Set<() => void>()
   /** Called whenever all of a lookup's queries so far have an outcome. It must only read. */
   onOutcome: ((lookup: OpenLookup) => void) | undefined
   readonly #lookups = new WeakMap<DnsSearch | DnsAttempt, OpenLookup>()
   readonly #servers = new Map<DescribeServer, string>()
   #lastServer: DnsServer | undefined
+
+  constructor(network: Network) {
+    this.counter = new LookupCounter(network.kernel)
+  }
 
   readonly changed = (): void => {
     for (const listener of this.listeners) listener()
@@ -61,9 +71,7 @@ export class LookupLog {
 
   begin(source: CallSource, nameserver: string, { name, type }: DnsQuestion, search?: DnsSearch): DnsAttempt {
     const attempt: DnsAttempt = { name, type, nameserver, answers: [], plugins: [] }
-    // A reverse query without a search is a tool's own, made to label an address.
-    const isLabel = !search && type === 'PTR' && source.origin?.argv?.[0] !== 'dig'
-    if (name.length > nameLengthMax || isLabel) return attempt
+    if (name.length > nameLengthMax || isLabelQuery(source, type, search)) return attempt
     let lookup = search && this.#lookups.get(search)
     if (!lookup) {
       const candidates = search?.candidates.slice(0, namesMax) ?? [name]
@@ -146,6 +154,6 @@ const logs = new WeakMap<Network, LookupLog>()
 
 export function lookupLogOf(network: Network): LookupLog {
   let log = logs.get(network)
-  if (!log) logs.set(network, (log = new LookupLog()))
+  if (!log) logs.set(network, (log = new LookupLog(network)))
   return log
 }

@@ -8,6 +8,8 @@ export interface DnsQuestion {
   readonly type: string
   /** Not in DNS: where the server records its work for the dashboard. */
   readonly attempt?: DnsAttempt
+  /** Not in DNS: where the server notes which plugin has the query. */
+  readonly handler?: { plugin: string }
 }
 
 export interface DnsRecord {

@@ -66,8 +66,10 @@ export function socketCalls(context: ProcessContext) {
       void (async () => {
         const conf = readResolvConf(context)
         let code = 'ENOTFOUND'
-        for (const candidate of type === 'A' || type === 'AAAA' ? candidates(name, conf) : [name.replace(/\.$/, '')]) {
-          const reply = await ask(context, conf, candidate, type)
+        const names = type === 'A' || type === 'AAAA' ? candidates(name, conf) : [name.replace(/\.$/, '')]
+        const search = { name, candidates: names }
+        for (const candidate of names) {
+          const reply = await ask(context, conf, candidate, type, search)
           const records = reply?.answers.filter((record) => record.type === type).map(({ data }) => data) ?? []
           if (records.length > 0) return answer.last(null, records)
           if (reply?.status === 'NXDOMAIN') continue
