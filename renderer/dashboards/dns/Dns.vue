@@ -15,6 +15,7 @@ import { useInstance } from '../frame/use-instance.ts'
 import { nameIn } from '../node/story.ts'
 import { useListedRecord } from '../node/use-listed-record.ts'
 import { useWorkRequest } from '../node/use-work-request.ts'
+import DnsNow from './DnsNow.vue'
 import DnsPicture from './DnsPicture.vue'
 import LookupsPanel from './LookupsPanel.vue'
 import RecordsPanel from './RecordsPanel.vue'
@@ -70,13 +71,14 @@ function show(lookup: RecordOf<'lookup'>): void {
 
 <template>
   <ComponentDashboard :instance="instance" :tabs="tabs" :suggestions="suggestions">
+    <EmptyState v-if="!view || part.isLoading || request.isLoading" title="Loading" busy />
     <DnsPicture
-      v-if="view && !part.isLoading && !request.isLoading"
+      v-else-if="record || request.record"
       :record="record"
       :server="record ? record.facts.server : viewedServer"
       :request="record ? undefined : request.record"
     />
-    <EmptyState v-else title="Loading" busy />
+    <DnsNow v-else :server="viewedServer" />
     <template #lookups><LookupsPanel @choose="show" /></template>
     <template #records><RecordsPanel :server="server" /></template>
   </ComponentDashboard>

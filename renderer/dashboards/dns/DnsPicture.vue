@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { useComponents } from '../../shared/stores/components.ts'
 import type { HistoryRecord } from '../../../preload/contract/history.ts'
 import { attemptText, decisiveAttempt, namesake } from '../../../preload/contract/network-wording.ts'
 import type { DnsAttempt, DnsServer } from '../../../preload/contract/topics/node-network.ts'
@@ -19,10 +18,20 @@ import { useOutage } from '../picture/use-outage.ts'
 import { usePlayback } from '../picture/use-playback.ts'
 import { fitting } from '../picture/use-size.ts'
 import type { Wire } from '../picture/wire.ts'
-import { fullName, lookupStory, nameChangeOf, nameChangeStory, standingRecords, standingStory } from './dns-story.ts'
+import {
+  clusterNameserver,
+  fullName,
+  lookupStory,
+  nameChangeOf,
+  nameChangeStory,
+  pluginRole,
+  standingRecords,
+} from './dns-story.ts'
 import QueryRow from './QueryRow.vue'
 import ServiceRecords from './ServiceRecords.vue'
+import { useServerState } from './use-server-state.ts'
 
+/** Draws a lookup, or else a request. */
 const props = defineProps<{
   record: HistoryRecord<'lookup'> | undefined
   server: DnsServer | undefined
@@ -46,12 +55,11 @@ const navigation = useNavigation()
 const proxyOutage = useOutage('kube-proxy', () => lookup.value?.client.machine)
 const subject = (): string => props.record?.key ?? ''
 const choice = useChoice(subject)
-const attempts = computed(() => lookup.value?.attempts ?? standingRecords(known.value, change.value))
+const attempts = computed(() => lookup.value?.attempts ?? standingRecords(known.value, change.value!))
 const decisive = computed(() => lookup.value && decisiveAttempt(lookup.value))
 const chosen = computed(() => attempts.value.find(({ name }) => name === choice.value))
 const story = computed<Story>(() => {
-  if (change.value) return nameChangeStory(change.value)
-  if (!lookup.value) return standingStory(props.server)
+  if (!lookup.value) return nameChangeStory(change.value!)
   const whole = lookupStory(lookup.value)
   return chosen.value ? { ...whole, text: prose`${code(chosen.value.name)}: ${attemptText(chosen.value)}` } : whole
 })
@@ -78,25 +86,14 @@ const plugins = computed(() => [
 const lastReached = computed(() =>
   plugins.value.findLastIndex((plugin) => attempts.value.some((each) => each.plugins.includes(plugin))),
 )
-const roles = computed<Readonly<Record<string, string>>>(() => ({
-  cache: 'recent replies',
-  rewrite: 'changes names',
-  template: 'made-up replies',
-  hosts: 'fixed names',
-  kubernetes: `*.${domain.value}`,
-  forward: 'other names',
-}))
 const nameserver = computed(() => {
   if (lookup.value && focus.value) return { address: focus.value.nameserver, service: focus.value.via }
-  const record = props.server?.services.find(
-    ({ namespace, name }) => namespace === 'kube-system' && name === 'kube-dns',
-  )
-  return { address: record?.data, service: record && 'kube-system/kube-dns' }
+  const address = clusterNameserver(props.server)
+  return { address, service: address && 'kube-system/kube-dns' }
 })
 const serverPod = computed(() => (lookup.value ? focus.value?.server : props.server?.pod))
 const missed = computed(() => (lookup.value ? namesake(lookup.value) : undefined))
-/** Of the names that stand, work lights the one that it changed, and the present lights all. */
-const isLit = (name: string): boolean => name === (changedName.value ?? name)
+const isLit = (name: string): boolean => name === changedName.value
 const wires = computed<Wire[]>(() => {
   if (!lookup.value)
     return attempts.value.flatMap(({ service, name }): Wire | [] =>
@@ -114,12 +111,7 @@ function choose(name: string): void {
   else if (service) navigation.selectObject(coreReference('Service', service))
 }
 
-const components = useComponents()
-const isStarting = computed(
-  () =>
-    components.stateOf('dns') === 'running' &&
-    components.instancesOf('dns').some(({ summary }) => summary === 'starting'),
-)
+const serverState = useServerState(() => props.server)
 </script>
 
 <template>
@@ -164,11 +156,11 @@ const isStarting = computed(
           </button>
         </div>
         <i class="post" />
-        <div class="server" :class="{ down: !server?.running && !isStarting }" data-part="plugins" />
+        <div class="server" :class="{ down: serverState === 'not running' }" data-part="plugins" />
         <div class="title">
           <span class="heading">CoreDNS<span class="wide"> plugins</span></span>
-          <span v-if="!server?.running && isStarting" class="third">starting</span>
-          <b v-else-if="!server?.running" class="error">not running</b>
+          <span v-if="serverState === 'starting'" class="third">starting</span>
+          <b v-else-if="serverState" class="error">not running</b>
           <PodChip v-else-if="serverPod" :pod="serverPod" />
           <span v-else class="third">not reached</span>
         </div>
@@ -181,7 +173,7 @@ const isStarting = computed(
             @click="navigation.selectObject(coreReference('ConfigMap', 'kube-system/coredns'))"
           >
             <b class="clip">{{ plugin }}</b><span class="third clip wide">{{
-              lookup && index > lastReached ? 'not asked' : roles[plugin]
+              lookup && index > lastReached ? 'not asked' : pluginRole(plugin, server)
             }}</span>
           </button>
         </template>

@@ -37,21 +37,32 @@ export const fullName = (
   server: DnsServer | undefined,
 ): string => `${name}.${namespace}.svc.${server?.domain ?? 'cluster.local'}`
 
-/**
- * Without a lookup, lists the records of the user's Services or else the system's, in the form of answered queries.
- * A changed name comes first.
- */
-export function standingRecords(server: DnsServer | undefined, change?: NameChange): DnsAttempt[] {
+export const answerOf = ({ data }: DnsServiceRecord): string => (data === 'None' ? 'pod IPs' : data)
+
+export const clusterNameserver = (server: DnsServer | undefined): string | undefined =>
+  server?.services.find(({ namespace, name }) => namespace === 'kube-system' && name === 'kube-dns')?.data
+
+const pluginRoles: Readonly<Record<string, string>> = {
+  cache: 'recent replies',
+  rewrite: 'changes names',
+  template: 'made-up replies',
+  hosts: 'fixed names',
+  forward: 'other names',
+}
+export const pluginRole = (plugin: string, server: DnsServer | undefined): string | undefined =>
+  plugin === 'kubernetes' ? `*.${server?.domain ?? 'cluster.local'}` : pluginRoles[plugin]
+
+/** Lists a changed name and then the records of the user's other Services, in the form of answered queries. */
+export function standingRecords(server: DnsServer | undefined, change: NameChange): DnsAttempt[] {
   const query = { type: 'A', nameserver: '', plugins: ['kubernetes'] }
   const recordOf = (service: DnsServiceRecord): DnsAttempt => ({
     ...query,
     name: fullName(service, server),
-    answers: [service.data === 'None' ? 'pod IPs' : service.data],
+    answers: [answerOf(service)],
     service: `${service.namespace}/${service.name}`,
   })
   const all = server?.services ?? []
   const own = all.filter((each) => !isSystemRecord(each))
-  if (!change) return (own.length > 0 ? own : all).map(recordOf)
   const name = fullName(change, server)
   const known = all.find((each) => fullName(each, server) === name)
   const changed = change.isLearned

@@ -4,6 +4,11 @@ import type { DataColumn } from '../../shared/design/data-table.ts'
 import DataTable from '../../shared/design/DataTable.vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import Panel from '../../shared/design/Panel.vue'
+import { countText } from '../../../main/text/number.ts'
+import { ruleConnections } from '../../../preload/contract/topics/network-tallies.ts'
+import { groupsOf, isGap } from '../now/counts.ts'
+import { useTally } from '../now/use-tally.ts'
+import { keyOfRule } from './proxy-story.ts'
 import { clockText } from '../../../main/text/time.ts'
 import { useRecords, type RecordOf } from '../../shared/stores/part.ts'
 
@@ -13,10 +18,30 @@ const props = defineProps<{ machine: string }>()
 defineEmits<{ choose: [record: Connection] }>()
 const list = useRecords(() => ({ kinds: ['connection'] as const, machine: props.machine, limit: 100 }))
 const rows = computed(() => list.records.toReversed())
+const tally = useTally(ruleConnections, () => ({ place: props.machine }))
+const repeats = computed(() => {
+  const groups = groupsOf(tally.value?.rows ?? [], ({ labels: { client, rule, verdict } }) =>
+    [client, rule, verdict === 'passed'].join(),
+  )
+  return new Map(groups.map(({ key, count }) => [key, count]))
+})
+/** Only rules count connections. */
+function repeatsOf({ facts: { client, rule, destination } }: Connection): number | undefined {
+  if (!rule || !tally.value || isGap(tally.value)) return undefined
+  return repeats.value.get([client.pod ?? client.machine, keyOfRule(rule), destination !== undefined].join()) ?? 0
+}
 const columns: readonly DataColumn<Connection>[] = [
   { title: 'Time', text: ({ time }) => clockText(time), tone: () => 'quiet' },
   { title: 'Client', text: ({ facts: { client } }) => client.pod ?? client.machine, grows: true },
   { title: 'Service port', text: ({ facts }) => facts.rule?.name ?? '–' },
+  {
+    title: 'Last minute',
+    hint: 'How often the rule did the same for this client, whichever pod it picked',
+    text: (record) => (repeatsOf(record) === undefined ? '–' : countText(repeatsOf(record)!)),
+    sort: (record) => repeatsOf(record) ?? -1,
+    align: 'right',
+    whole: true,
+  },
   { title: 'Dialed', text: ({ facts }) => facts.dialed },
   { title: 'Sent to', text: ({ facts }) => facts.destination?.text ?? '–' },
   {
@@ -30,7 +55,7 @@ const columns: readonly DataColumn<Connection>[] = [
 <template>
   <Panel
     title="Connections"
-    note="The last 100, without repeats. Select one to draw it."
+    note="Each client’s first, with its repeats. Select one to draw it."
     fill
     style="flex: 1; min-height: 200px"
   >

@@ -1,12 +1,8 @@
 <script setup lang="ts">
 import { computed, useTemplateRef } from 'vue'
-import type { Pod } from '../../../main/api/generated/types.ts'
-import { keyOf } from '../../../main/api/machinery/object.ts'
-import { isPodReady } from '../../../main/api/machinery/pod.ts'
 import { verdictAt } from '../../../preload/contract/network-wording.ts'
 import type { RuleEndpoint } from '../../../preload/contract/topics/node-network.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
-import { useCluster } from '../../shared/stores/cluster.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useWork } from '../../shared/stores/work.ts'
 import ClientChip from '../node/ClientChip.vue'
@@ -19,11 +15,11 @@ import PacketHeader from './PacketHeader.vue'
 import PolicyGate from './PolicyGate.vue'
 import type { Scene } from './proxy-scene.ts'
 import { endpointOf } from './proxy-story.ts'
+import { usePodState, type PodState } from './use-pod-state.ts'
 
 /** A rule's endpoints, or the destination of a connection that needed no rule. */
 const props = defineProps<{ scene: Scene; machine: string; playback: Playback; loss: string | undefined }>()
 const navigation = useNavigation()
-const cluster = useCluster()
 const work = useWork()
 const rows = useRows(useTemplateRef('list'))
 const connection = computed(() => props.scene.connection)
@@ -53,20 +49,9 @@ const isRoomy = computed(() => rows.value >= 2 * total.value + (connection.value
 
 const noPodText = computed(() => (props.scene.rule?.localOnly ? 'No pod on this node' : 'No ready pod'))
 
-const states = {
-  ready: { mark: 'running', text: 'ready' },
-  unready: { mark: 'pending', text: 'not ready' },
-  stopping: { mark: 'terminating', text: 'stopping' },
-  deleted: { mark: 'unknown', text: 'deleted' },
-} as const
-/** Reads a pod's state from the API. An earlier record does not have it. */
-function stateOf(key: string): (typeof states)[keyof typeof states] | undefined {
-  if ((props.scene.record && work.isEarlier) || cluster.podsState !== 'live') return undefined
-  const pod = cluster.pods.find((each) => keyOf(each) === key)
-  if (!pod) return states.deleted
-  if (pod.metadata.deletionTimestamp) return states.stopping
-  return isPodReady(pod as Pod) ? states.ready : states.unready
-}
+const presentState = usePodState()
+/** An earlier record does not have it. */
+const stateOf = (key: string): PodState | undefined => (work.isEarlier ? undefined : presentState(key))
 const isReached = (each: RuleEndpoint): boolean =>
   isLit(each) && props.playback.reached(props.playback.steps.length - 1)
 defineExpose({ shown, isLit })

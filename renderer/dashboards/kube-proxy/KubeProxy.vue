@@ -7,6 +7,7 @@ import ComponentDashboard from '../frame/ComponentDashboard.vue'
 import type { Suggestion } from '../frame/suggestion.ts'
 import ConnectionsPanel from './ConnectionsPanel.vue'
 import type { ProxyRecord } from './proxy-story.ts'
+import ProxyNow from './ProxyNow.vue'
 import ProxyPicture from './ProxyPicture.vue'
 import RulesPanel from './RulesPanel.vue'
 import { useProxyScene } from './use-proxy-scene.ts'
@@ -46,8 +47,18 @@ function showConnection(record: ProxyRecord): void {
 
 <template>
   <ComponentDashboard :instance="proxy.instance" :tabs="tabs" :suggestions="suggestions">
+    <ProxyNow
+      v-if="proxy.view && proxy.scene?.standing && proxy.instance.chosen"
+      :view="proxy.view"
+      :is-view-partial="proxy.isViewPartial"
+      :scene="proxy.scene"
+      :machine="proxy.machine"
+      :is-all="proxy.instance.isAll"
+      :is-chosen="proxy.port !== undefined"
+      @choose="showRule"
+    />
     <ProxyPicture
-      v-if="proxy.view && proxy.scene && proxy.instance.chosen"
+      v-else-if="proxy.view && proxy.scene && proxy.instance.chosen"
       :view="proxy.view"
       :is-view-partial="proxy.isViewPartial"
       :scene="proxy.scene"

@@ -1,27 +1,24 @@
 <script setup lang="ts">
-import { ArrowRight, Ban } from '@lucide/vue'
 import { computed, useTemplateRef } from 'vue'
 import type { ServiceSpec } from '../../../main/api/generated/types.ts'
 import { targetId } from '../../../preload/contract/debugger.ts'
-import { choiceText, obstacleTexts, shownName, verdictAt } from '../../../preload/contract/network-wording.ts'
+import { obstacleTexts, shownName, verdictAt } from '../../../preload/contract/network-wording.ts'
 import type { NodeRulesView } from '../../../preload/contract/topics/node-network.ts'
 import { useCore } from '../../shared/api/collection.ts'
 import type { ComponentInstance } from '../../shared/stores/components.ts'
-import { useNavigation } from '../../shared/stores/navigation.ts'
 import ClientChip from '../node/ClientChip.vue'
-import { coreReference } from '../node/story.ts'
 import StoryCard from '../node/StoryCard.vue'
 import { usePlayback, type Playback } from '../picture/use-playback.ts'
 import type { Wire } from '../picture/wire.ts'
 import EndpointList from './EndpointList.vue'
 import PacketHeader from './PacketHeader.vue'
+import PickMark from './PickMark.vue'
 import PolicyGate from './PolicyGate.vue'
 import type { Scene } from './proxy-scene.ts'
 import RuleList from './RuleList.vue'
 
 const props = defineProps<{ view: NodeRulesView; isViewPartial: boolean; scene: Scene; proxy: ComponentInstance }>()
 defineEmits<{ choose: [key: string] }>()
-const navigation = useNavigation()
 const services = useCore('services')
 const endpointList = useTemplateRef('endpointList')
 const playback: Playback = usePlayback(
@@ -31,14 +28,6 @@ const playback: Playback = usePlayback(
 const rule = computed(() => props.scene.rule)
 const connection = computed(() => props.scene.connection)
 const mode = computed(() => props.scene.mode || props.view.mode)
-const pick = computed(() => {
-  if (!rule.value) return undefined
-  const { endpointCount, localOnly } = rule.value
-  const isDropped = connection.value ? connection.value.obstacle?.type !== 'no-endpoints' : localOnly
-  if (endpointCount === 0) return { icon: Ban, text: isDropped ? 'ignore (DROP)' : 'refuse (REJECT)', isRefused: true }
-  if (endpointCount === 1) return { icon: ArrowRight, text: 'only one' }
-  return { text: choiceText(rule.value) }
-})
 const missing = computed(() => {
   const { change } = props.scene
   if (change?.type === 'removed') return `No rule for ${shownName(change.service)} any more`
@@ -67,7 +56,7 @@ const wires = computed<Wire[]>(() => {
   const last = isConnection ? playback.steps.length - 1 : 3
   return [
     leg('client', 'rule', 1, isConnection || rule.value !== undefined, connection.value?.obstacle?.type === 'no-rule'),
-    leg('rule', 'pick', 2, true, pick.value?.isRefused),
+    leg('rule', 'pick', 2, true, rule.value?.endpointCount === 0),
     ...(endpointList.value?.shown ?? []).flatMap((each) => {
       const isLit = endpointList.value?.isLit(each) ?? false
       return [
@@ -77,12 +66,6 @@ const wires = computed<Wire[]>(() => {
     }),
   ]
 })
-
-function openService(): void {
-  if (!rule.value) return
-  const { namespace, name } = coreReference('Service', rule.value.name)
-  navigation.go('network', namespace, name)
-}
 </script>
 
 <template>
@@ -128,19 +111,13 @@ function openService(): void {
         :is-fault="connection?.obstacle?.type === 'no-rule'"
         @choose="$emit('choose', $event)"
       />
-      <button
-        v-if="pick"
-        class="pick"
-        :class="{ reached: playback.reached(2), refused: pick.isRefused }"
-        data-anchor="pick"
-        data-part="pick"
-        title="Open Service"
-        @click="openService"
-      >
-        <component :is="pick.icon" v-if="pick.icon" :size="20" />
-        <b v-else>1 in {{ rule!.endpointCount }}</b>
-        <span class="second">{{ pick.text }}</span>
-      </button>
+      <PickMark
+        v-if="rule"
+        class="picked"
+        :rule="rule"
+        :is-dropped="connection ? connection.obstacle?.type !== 'no-endpoints' : rule.localOnly"
+        :is-reached="playback.reached(2)"
+      />
       <EndpointList
         ref="endpointList"
         class="targets"
@@ -215,35 +192,9 @@ function openService(): void {
 .match {
   grid-area: 2 / 2;
 }
-.pick {
-  position: relative;
-  display: grid;
+.picked {
   grid-area: 2 / 3;
-  place-items: center;
   place-self: center;
-  min-width: 52px;
-  height: 52px;
-  padding: 0 4px;
-  border: 2px solid;
-  border-radius: 26px;
-  white-space: nowrap;
-  background: var(--depth-2);
-  color: var(--text-third);
-}
-.pick.reached {
-  color: var(--accent);
-}
-.pick.refused {
-  color: var(--danger);
-}
-.pick b {
-  color: var(--text);
-  font-weight: 400;
-}
-.pick span {
-  position: absolute;
-  top: 52px;
-  white-space: nowrap;
 }
 .targets {
   grid-area: 2 / 4 / 3 / -1;

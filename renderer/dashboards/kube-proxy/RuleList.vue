@@ -1,14 +1,13 @@
 <script setup lang="ts">
 import { computed, useTemplateRef } from 'vue'
 import type { NodeRulesView, ServiceRule } from '../../../preload/contract/topics/node-network.ts'
-import { counted } from '../../../main/text/number.ts'
-import MoreItems from '../../shared/design/MoreItems.vue'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { coreReference, isSystemService } from '../node/story.ts'
 import { firstWith } from '../node/use-choice.ts'
 import { useRows } from '../node/use-rows.ts'
-import ShortName from '../picture/ShortName.vue'
+import OtherRules from './OtherRules.vue'
 import { addressOf, keyOfRule } from './proxy-story.ts'
+import RuleName from './RuleName.vue'
 import { vDraws } from '../../shared/design/v-draws.ts'
 
 /** The rules that match Service addresses. `missing` stands where there is none, which may be a fault. */
@@ -34,14 +33,6 @@ const shown = computed(() => {
   return firstWith(own, Math.max(1, Math.floor(hasRest ? free - 0.7 : free)), props.chosen)
 })
 const restCount = computed(() => Math.max(props.view.total, ordered.value.length) - shown.value.length)
-const restText = computed(() => {
-  const system = ordered.value.filter((rule) => isSystemService(rule.name) && !shown.value.includes(rule))
-  return system.length === restCount.value ? `+ ${counted(system.length, 'system rule')}` : undefined
-})
-const nameOf = ({ name }: ServiceRule): { namespace: string; name: string } => ({
-  namespace: name.replace(/\/.*/, ''),
-  name: name.replace(/.*\//, ''),
-})
 
 function choose(rule: ServiceRule): void {
   if (rule === props.chosen && props.lit) navigation.selectObject(coreReference('Service', rule.name))
@@ -62,27 +53,25 @@ function choose(rule: ServiceRule): void {
       v-for="rule in shown"
       :key="keyOfRule(rule)"
       v-draws="coreReference('Service', rule.name)"
-      class="tile"
+      class="tile rule"
       :class="{ lit: lit && rule === chosen, muted: isSystemService(rule.name) }"
       :data-anchor="rule === chosen ? 'rule' : undefined"
       :aria-current="rule === chosen || undefined"
       :title="`${rule.name}, ${addressOf(rule)}/${rule.protocol}${rule.nodePort ? `, node port ${rule.nodePort}` : ''}`"
       @click="choose(rule)"
     >
-      <ShortName v-bind="nameOf(rule)" />
-      <span class="fact second address">{{ addressOf(rule) }}</span>
+      <span class="one-line">
+        <RuleName :name="rule.name" :cluster-ip="rule.clusterIp" :among="ordered" />
+        <span class="fact second address">{{ addressOf(rule) }}</span>
+      </span>
     </button>
     <span v-if="missing" class="tile" :class="isFault ? 'broken' : 'missing'" data-anchor="rule">{{ missing }}</span>
-    <MoreItems class="more" :count="restCount" :text="restText" label="Other rules">
-      <template v-for="rule in ordered" :key="keyOfRule(rule)">
-        <button v-if="!shown.includes(rule)" class="fact" @click="choose(rule)">
-          {{ rule.name }} {{ addressOf(rule) }}
-        </button>
-      </template>
-      <span v-if="view.total > view.rules.length" class="third"
-        >Only the first {{ view.rules.length }} are listed.</span
-      >
-    </MoreItems>
+    <OtherRules
+      class="more"
+      :rules="ordered.filter((rule) => !shown.includes(rule))"
+      :count="restCount"
+      @choose="$emit('choose', $event)"
+    />
   </div>
 </template>
 
@@ -101,6 +90,9 @@ function choose(rule: ServiceRule): void {
   gap: var(--space-2);
   min-height: 24px;
 }
+.one-line {
+  flex: 1;
+}
 .roomy .tile {
   min-height: 36px;
 }
@@ -111,13 +103,5 @@ function choose(rule: ServiceRule): void {
 }
 .more {
   padding-left: 9px;
-}
-.address {
-  flex: none;
-}
-@container picture (max-width: 960px) {
-  .address {
-    display: none;
-  }
 }
 </style>

@@ -11,7 +11,7 @@ import NotRunning from '../../shared/components/NotRunning.vue'
 import Panel from '../../shared/design/Panel.vue'
 import { counted } from '../../../main/text/number.ts'
 import { ageText } from '../../../main/text/time.ts'
-import { ruleKey } from './proxy-story.ts'
+import { ruleKey } from '../../../preload/contract/topics/network-tallies.ts'
 
 /** kube-proxy's forwarding rules on this node, by Service. */
 const props = defineProps<{ machine: string }>()

@@ -21,6 +21,8 @@ export interface Scene {
   /** Without one, the rule is drawn as it stands. */
   readonly record?: ProxyRecord
   readonly story: Story
+  /** Set without a record. */
+  readonly standing?: Standing
   readonly mode: string
   readonly rule: ServiceRule | undefined
   readonly connection?: ServiceConnection
@@ -72,5 +74,6 @@ export function standingScene(
     rules.find(({ endpointCount }) => endpointCount > 1) ??
     rules[0]
   const areSystems = hasAllRules && total === rules.length && rules.every(({ name }) => isSystemService(name))
-  return { story: standingStory(rule, mode, { upkeep, areSystems }), mode, rule }
+  const standing = { upkeep, areSystems }
+  return { story: standingStory(rule, mode, standing), standing, mode, rule }
 }

@@ -9,6 +9,7 @@ import {
   policyText,
   shownName,
 } from '../../../preload/contract/network-wording.ts'
+import { ruleKey } from '../../../preload/contract/topics/network-tallies.ts'
 import type {
   RuleChange,
   RuleEndpoint,
@@ -22,8 +23,6 @@ import { tense } from '../picture/tense.ts'
 
 export type ProxyRecord = HistoryRecord<'rule-change'> | HistoryRecord<'connection'>
 
-export const ruleKey = (name: string, protocol: string, clusterIp: string | undefined): string =>
-  `${name} ${protocol} ${clusterIp}`
 export const keyOfRule = ({ name, protocol, clusterIp }: ServiceRule): string => ruleKey(name, protocol, clusterIp)
 export const addressOf = ({ clusterIp, port }: ServiceRule): string =>
   `${clusterIp.includes(':') ? `[${clusterIp}]` : clusterIp}:${port}`

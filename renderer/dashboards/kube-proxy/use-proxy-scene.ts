@@ -68,8 +68,12 @@ export function useProxyScene(): ProxyScene {
   )
 
   const isLive = computed(() => isAvailable('observe.nodeRules'))
+  /** For all nodes, the rules of one that gets updates stand for the others'. */
+  const rulesOn = computed(
+    () => (instance.isAll && instance.all.find(({ state }) => state === 'running')?.machine) || machine.value,
+  )
   const { value: present } = useLatest('observe.nodeRules', () =>
-    machine.value ? { machine: machine.value } : undefined,
+    rulesOn.value ? { machine: rulesOn.value } : undefined,
   )
   const past = useRecords(() =>
     machine.value && !isLive.value
@@ -93,9 +97,10 @@ export function useProxyScene(): ProxyScene {
     return asked ?? recordToShow(all, ownStep.value?.focus)
   })
   const upkeep = computed((): Standing['upkeep'] => {
-    if (lab.machines.find(({ name }) => name === machine.value)?.poweredOn === false) return 'off'
-    const isHeld = debug.holdOf(targetId('kube-proxy', machine.value)) !== undefined
-    return instance.chosen?.state !== 'running' || isHeld || apiOutage.value ? 'stale' : undefined
+    if (lab.machines.find(({ name }) => name === rulesOn.value)?.poweredOn === false) return 'off'
+    const isHeld = debug.holdOf(targetId('kube-proxy', rulesOn.value)) !== undefined
+    const writer = instance.all.find((each) => each.machine === rulesOn.value)
+    return writer?.state !== 'running' || isHeld || apiOutage.value ? 'stale' : undefined
   })
   const scene = computed((): Scene | undefined => {
     if ((part.hasSubject && here.isLoading) || part.isLoading || !view.value) return undefined

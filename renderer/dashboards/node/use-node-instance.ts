@@ -46,7 +46,7 @@ const useChosenNode = defineStore('chosen-node', () => ({
 /**
  * A node component's instance. The node dashboards agree on it: the node that the user chose, else the one where this
  * component worked on the subject, else the one with most of the user's pods. A held instance goes
- * before the last command's. The kubelet's present is of all nodes, unless one was asked for.
+ * before the last command's. The present of kubelet and kube-proxy is of all nodes, unless one was asked for.
  */
 export function useNodeInstance(component: NodeComponent, part: NodePart): NodeInstance {
   const navigation = useNavigation()
@@ -91,7 +91,7 @@ export function useNodeInstance(component: NodeComponent, part: NodePart): NodeI
   const instance = useInstance(component, {
     routed,
     preferred: held,
-    opensOnAll: () => component === 'kubelet' && !isAboutOneNode(),
+    opensOnAll: () => component !== 'runtime' && !isAboutOneNode(),
     followed: () => followed.value,
   })
   const machine = computed(

@@ -26,11 +26,13 @@ export const judge: Judge = async ({ figure, state, instance, cluster }) => {
   if (state === 'work' && (await figure.getAttribute('data-record'))?.startsWith('connection')) return claims
 
   const cells = { name: wholeName, address: '.address' }
-  const rules = await rowsOf(figure.locator('[data-part=rules] > button.tile'), cells)
+  const rules = await rowsOf(figure.locator('[data-part=rules] > .rule'), cells)
   const portOf = (name = '') => {
     const [key, portName = ''] = name.split(':')
     const service = named(services, key)
-    return { service, port: service?.spec.ports.find((each) => (each.name ?? '') === portName) }
+    const ports = service?.spec.ports ?? []
+    // The only port of a Service is not named.
+    return { service, port: ports.length === 1 ? ports[0] : ports.find((each) => each.name === portName) }
   }
   for (const { name, address } of rules) {
     const { service, port } = portOf(name)
@@ -68,7 +70,13 @@ export const judge: Judge = async ({ figure, state, instance, cluster }) => {
   }
   const pick = await figure.locator('[data-part=pick]').innerText()
   claim('the pick', Number(/1 in (\d+)/.exec(pick)?.[1] ?? pick.includes('only one')), endpoints.length)
-  if (state === 'now' || sentence.includes('now leads')) {
+  const passed = /rules passed (\d+) connection/.exec(sentence)?.[1]
+  if (passed !== undefined) {
+    // test/simulation/dashboards/now holds these counts against the clients' own.
+    const counts = await figure.locator('[data-part=rules] > .line:not(.muted) .served').allInnerTexts()
+    const drawn = counts.reduce((sum, text) => sum + (Number(text) || 0), 0)
+    if (!rest || rest.text?.includes('system')) claim('the sentence’s connections', Number(passed), drawn)
+  } else if (state === 'now' || sentence.includes('now leads')) {
     claim('the sentence’s Service', /Service ([\w/-]+)/.exec(sentence)?.[1]?.split('/').at(-1), service.metadata.name)
     claim('the sentence’s count', Number(/leads to (\d+)/.exec(sentence)?.[1] ?? 0), endpoints.length)
   }
