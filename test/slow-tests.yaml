@@ -303,7 +303,7 @@ renderer/shared: >
   e2e/lessons/{lessons,predictions} e2e/dashboards/{dashboards,control-plane-outage} e2e/desktop/destroying-buttons
 renderer/shell/addons: e2e/objects/addons
 renderer/shell/app: >
-  e2e/window/{any-size,every-mode,start-and-idle,window-views} e2e/desktop/{every-command,paste,pictures}
+  e2e/window/{any-size,fit,every-mode,start-and-idle,window-views} e2e/desktop/{every-command,paste,pictures}
   e2e/stored-labs/recovery e2e/site/translation e2e/lessons/step-fit e2e/terminal/room
 renderer/shell/assistant: e2e/desktop/assistant e2e/assistant/promises
 renderer/shell/downloads: e2e/terminal/downloads e2e/objects/images e2e/clients/outside-calls

@@ -1,0 +1,82 @@
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { Random } from '../../../../main/kernel/random.ts'
+import { connectBridge } from '../../support/bridge-client.ts'
+import { launchBrowser } from '../../support/browser.ts'
+import { orrery, startLab } from '../../support/lab-process.ts'
+import { settled } from '../../support/settled.ts'
+import { fitLabs } from './labs.ts'
+import { measureFit, type Miss } from './measure.ts'
+import { play, visitPlaces } from './places.ts'
+
+const {
+  FIT_SEED = '1',
+  FIT_SIZES = '2',
+  FIT_VIEWS = 'network,storage,problems,dialog',
+  FIT_LABS = process.env.FIT_VIEWS ? 'shop,helm' : 'helm',
+  ORRERY_SCREENSHOTS,
+} = process.env
+const wants = (view: string): boolean => FIT_VIEWS === 'all' || FIT_VIEWS.split(',').includes(view)
+
+const smallest = { width: 1100, height: 640 }
+const largest = { width: 2560, height: 1440 }
+const random = new Random(Number(FIT_SEED))
+const between = (side: 'width' | 'height'): number => smallest[side] + random.below(largest[side] - smallest[side] + 1)
+const sizes = Array.from({ length: Number(FIT_SIZES) }, (_, index) =>
+  index === 0 ? smallest : { width: between('width'), height: between('height') },
+)
+
+/** Enough to overfill the Labs dialog. */
+const storedLabs = ['payments-staging-eu-west', 'payments-production-eu-west', 'cka-practice', 'upgrade-rehearsal']
+
+test.each(FIT_LABS.split(','))('every view fits any window in the lab %s', async (name) => {
+  const fitLab = fitLabs[name]!
+  const [lab, browser] = await Promise.all([
+    startLab(['--ephemeral', '--no-open', '--seed', FIT_SEED, ...fitLab.flags]),
+    launchBrowser(),
+  ])
+  onTestFinished(async () => void (await Promise.all([browser.close(), lab.stop()])))
+  if (wants('dialog'))
+    for (const stored of storedLabs)
+      expect(await orrery(['lab', 'create', stored], { ORRERY_HOME: lab.home })).toMatchObject({ code: 0 })
+  const bridge = await connectBridge(lab.facts.window!)
+  await bridge.call('settings.set', { welcomed: true })
+  await bridge.call('time.setSpeed', { speed: 10 })
+  await play(bridge, [...fitLab.setup, 'kubectl get namespaces'], 60_000)
+  const page = await browser.newPage({ viewport: smallest, reducedMotion: 'reduce' })
+  page.setDefaultTimeout(120_000)
+  await page.goto(lab.facts.window!)
+  await page.getByRole('main').waitFor()
+
+  /** The misses of one kind in one part of the page share a line, which quotes the first. */
+  const found = new Map<string, { line: string; sizes: Set<string> }>()
+  let places = 0
+  async function judge(place: string): Promise<void> {
+    places++
+    const keyOf = ({ kind, where }: Miss): string => `${place.split(/[ ,?]/)[0]} ${kind} ${where}`
+    // The smallest size comes last, so that the next place opens in it.
+    for (const size of sizes.toReversed()) {
+      await page.setViewportSize(size)
+      await settled(page)
+      const misses = await page.evaluate(measureFit)
+      const sizeText = `${size.width}×${size.height}`
+      const fresh = misses.filter((miss) => {
+        const known = found.get(keyOf(miss))
+        const line = `${place}: ${miss.kind}: ${miss.text} in ${miss.where}`
+        found.set(keyOf(miss), { line: known?.line ?? line, sizes: (known?.sizes ?? new Set<string>()).add(sizeText) })
+        return !known
+      })
+      // A long run shows its misses as it goes.
+      for (const miss of fresh) process.stdout.write(`${name} ${sizeText} ${found.get(keyOf(miss))!.line}\n`)
+      if (ORRERY_SCREENSHOTS && fresh.length > 0)
+        await page.screenshot({
+          path: join(ORRERY_SCREENSHOTS, `${`${name} ${place} ${sizeText}`.replace(/\W+/g, '-')}.png`),
+        })
+    }
+  }
+  await visitPlaces({ page, bridge, lab: fitLab, wants, judge })
+
+  process.stdout.write(`${name}: ${found.size} misses in ${places} places at ${sizes.length} sizes\n`)
+  expect(places).toBeGreaterThan(0)
+  expect([...found.values()].map(({ line, sizes }) => `${line}, at ${[...sizes].join(' ')}`)).toEqual([])
+})
