@@ -90,7 +90,9 @@ export function measureFit(): Miss[] {
     range.setEnd(node, end)
     const boxes = [...range.getClientRects()].filter(({ width }) => width > 0)
     // A line with an ellipsis has a second box, for the part that is left.
-    return boxes.filter((box) => !boxes.some((other) => other.top === box.top && other.left === box.left && other.width > box.width))
+    return boxes.filter(
+      (box) => !boxes.some((other) => other.top === box.top && other.left === box.left && other.width > box.width),
+    )
   }
 
   function readText(node: Text, element: Element): void {

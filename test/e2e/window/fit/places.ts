@@ -122,9 +122,10 @@ async function visitLesson({ page, bridge, judge }: Tour): Promise<void> {
   await page.locator('.guide').waitFor()
   await page.locator('.xterm-rows:visible', { hasText: 'root@' }).waitFor()
   await judge('lesson')
-  await page.keyboard.press('F1')
-  await page.getByRole('group', { name: 'Manual page' }).waitFor()
-  await judge('lesson, with Help')
+  await inspect(page, 'nodes', 'controlplane')
+  await judge('lesson, with the panel')
+  await showView(page, 'manual')
+  await judge('lesson, with the panel and Help')
 }
 
 /** Opens each wanted place once. The lab's last command must be a read, so that the dashboards begin with Now. */
