@@ -1,8 +1,7 @@
 <script setup lang="ts">
 import { Ellipsis } from '@lucide/vue'
-import { computed, useTemplateRef, watch } from 'vue'
+import { computed } from 'vue'
 import ActionMenu from '../../shared/design/ActionMenu.vue'
-import ScrollRow from '../../shared/design/ScrollRow.vue'
 import TabRow from '../../shared/design/TabRow.vue'
 import { provideMenuSections } from '../picture/menu-sections.ts'
 
@@ -29,16 +28,6 @@ const menu = computed(() =>
     ...[...ofPicture.keys()].sort().map((heading) => ({ heading, actions: ofPicture.get(heading)! })),
   ].filter(({ actions }) => actions.length > 0),
 )
-
-const strip = useTemplateRef('strip')
-watch(
-  [strip, () => props.tab],
-  ([row]) => {
-    const selected = (row?.$el as HTMLElement | undefined)?.querySelector('[aria-selected=true]')
-    if (selected) row!.reveal(selected)
-  },
-  { flush: 'post' },
-)
 </script>
 
 <template>
@@ -50,14 +39,13 @@ watch(
         <p v-if="purpose && !isExpertTab" class="purpose selectable">{{ purpose }}</p>
       </div>
       <slot name="tools" />
-      <ScrollRow v-if="hasTabs" ref="strip" class="strip">
-        <TabRow
-          :tabs="tabs"
-          :label="`${title} dashboard`"
-          :model-value="tab"
-          @update:model-value="emit('choose', $event)"
-        />
-      </ScrollRow>
+      <TabRow
+        v-if="hasTabs"
+        :tabs="tabs"
+        :label="`${title} dashboard`"
+        :model-value="tab"
+        @update:model-value="emit('choose', $event)"
+      />
       <slot name="state" />
       <ActionMenu
         v-if="menu.length > 0"
@@ -129,14 +117,14 @@ h2 {
     zoom: 1.2;
   }
 }
-.strip .tabs {
-  gap: var(--space-3);
+.top .tabs {
+  --tab-gap: var(--space-3);
+  flex: 0 1 auto;
   padding: 0;
   border: 0;
-  white-space: nowrap;
 }
 /* A bold tab would push its neighbours aside. */
-.strip .tabs :deep([role='tab']) {
+.top .tabs :deep([role='tab']) {
   height: 26px;
   font-weight: inherit;
 }

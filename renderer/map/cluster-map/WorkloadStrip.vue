@@ -99,10 +99,10 @@ const told = computed(() => {
   return (find(props.steps) ?? find(player.steps))?.item.metadata.uid
 })
 watch(
-  [told, row],
+  [told, row, () => unfolded.value.map(({ metadata }) => metadata.uid).join()],
   () => {
-    const chip = (row.value?.$el as Element | undefined)?.querySelector('[data-told]')
-    if (chip) row.value!.reveal(chip)
+    const strip = row.value?.$el as Element | undefined
+    if (strip) row.value!.reveal(...strip.querySelectorAll('[data-told]'), ...strip.querySelectorAll('.unfolded'))
   },
   { flush: 'post' },
 )

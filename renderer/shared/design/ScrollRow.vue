@@ -18,24 +18,48 @@ function measure(): void {
   more.right = overflows && scrollLeft + clientWidth < scrollWidth - 1
 }
 
+/** The width of a faded end. */
+const fadePx = 32
+/** What was last revealed. It stays in sight while the row changes, until the user scrolls. */
+let kept: readonly Element[] = []
+const letGo = (): void => void (kept = [])
+
 function scroll(direction: -1 | 1): void {
+  letGo()
   viewport.value?.scrollBy({ left: direction * viewport.value.clientWidth * 0.7 })
 }
 
-/** Scrolls an item to the middle, unless it is wholly in sight. `scrollIntoView` would move the row's ancestors too. */
-function reveal(item: Element): void {
-  const [box, view] = [item.getBoundingClientRect(), viewport.value!.getBoundingClientRect()]
-  if (box.left < view.left || box.right > view.right)
-    viewport.value!.scrollBy({ left: (box.left + box.right - view.left - view.right) / 2 })
+/**
+ * Scrolls the items to the middle, unless they are clear of the faded ends. The last ones are given up if not all fit.
+ * `scrollIntoView` would move the row's ancestors too.
+ */
+function reveal(...items: Element[]): void {
+  kept = items
+  const view = viewport.value!.getBoundingClientRect()
+  const [first, ...others] = items.map((item) => item.getBoundingClientRect())
+  if (!first) return
+  let { left, right } = first
+  for (const box of others) {
+    const [from, to] = [Math.min(left, box.left), Math.max(right, box.right)]
+    if (to - from <= view.right - view.left - 2 * fadePx) [left, right] = [from, to]
+  }
+  if (left < view.left + (more.left ? fadePx : 0) || right > view.right - (more.right ? fadePx : 0))
+    viewport.value!.scrollBy({ left: (left + right - view.left - view.right) / 2 })
 }
 
 defineExpose({ reveal })
-onResize(() => [frame.value, content.value], measure)
+onResize(
+  () => [frame.value, viewport.value, content.value],
+  () => {
+    measure()
+    if (viewport.value) reveal(...kept.filter((item) => item.isConnected))
+  },
+)
 </script>
 
 <template>
-  <div ref="frame" class="scroll-row">
-    <div ref="viewport" class="viewport" :class="more" @scroll.passive="measure">
+  <div ref="frame" class="scroll-row" :style="{ '--fade': `${fadePx}px` }">
+    <div ref="viewport" class="viewport" :class="more" @scroll.passive="measure" @wheel.passive="letGo">
       <div ref="content" class="items"><slot /></div>
     </div>
     <template v-if="more.left || more.right">
@@ -65,10 +89,10 @@ onResize(() => [frame.value, content.value], measure)
   mask-image: linear-gradient(90deg, transparent, #000 var(--left) calc(100% - var(--right)), transparent);
 }
 .left {
-  --left: 32px;
+  --left: var(--fade);
 }
 .right {
-  --right: 32px;
+  --right: var(--fade);
 }
 .items {
   gap: 6px;

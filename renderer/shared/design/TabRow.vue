@@ -1,10 +1,15 @@
 <script setup lang="ts">
-import { useTemplateRef } from 'vue'
+import { useTemplateRef, watch } from 'vue'
+import ScrollRow from './ScrollRow.vue'
 
-/** A tab list with arrow-key navigation. */
+/** A tab list with arrow-key navigation. It scrolls where it does not fit, and keeps the chosen tab in sight. */
 const props = defineProps<{ tabs: readonly string[]; label: string }>()
 const chosen = defineModel<string>({ required: true })
 const row = useTemplateRef('row')
+const strip = useTemplateRef('strip')
+watch([row, chosen], () => row.value && strip.value?.reveal(...row.value.querySelectorAll('[aria-selected=true]')), {
+  flush: 'post',
+})
 
 function move(event: KeyboardEvent): void {
   const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key]
@@ -18,30 +23,39 @@ function move(event: KeyboardEvent): void {
 </script>
 
 <template>
-  <div ref="row" class="tabs" role="tablist" :aria-label="label" @keydown="move">
-    <button
-      v-for="(tab, index) in tabs"
-      :key="tab"
-      role="tab"
-      :aria-selected="tab === chosen"
-      :tabindex="index === Math.max(tabs.indexOf(chosen), 0) ? 0 : -1"
-      @click="chosen = tab"
-    >
-      {{ tab }}
-    </button>
-  </div>
+  <ScrollRow ref="strip" class="tabs"
+    ><div ref="row" class="list" role="tablist" :aria-label="label" @keydown="move">
+      <button
+        v-for="(tab, index) in tabs"
+        :key="tab"
+        role="tab"
+        :aria-selected="tab === chosen"
+        :tabindex="index === Math.max(tabs.indexOf(chosen), 0) ? 0 : -1"
+        @click="chosen = tab"
+      >
+        {{ tab }}
+      </button>
+    </div></ScrollRow
+  >
 </template>
 
 <style scoped>
 .tabs {
-  display: flex;
   flex: none;
-  gap: var(--space-4);
   padding: 0 var(--space-4);
   border-bottom: 1px solid var(--hairline);
 }
+.tabs :deep(.items) {
+  padding: 0;
+}
+.list {
+  display: flex;
+  gap: var(--tab-gap, var(--space-4));
+  white-space: nowrap;
+}
 button {
   position: relative;
+  outline-offset: -2px;
   height: 32px;
   color: var(--text-second);
 }
@@ -55,14 +69,13 @@ button[aria-selected='true'] {
 button[aria-selected='true']::after {
   content: '';
   position: absolute;
-  inset: auto 0 -1px;
+  inset: auto 0 0;
   height: 2px;
   background: var(--accent);
 }
 @container inspector (width < 300px) {
   .tabs {
-    justify-content: space-between;
-    gap: 4px;
+    --tab-gap: var(--space-2);
     padding: 0 var(--space-2);
   }
 }

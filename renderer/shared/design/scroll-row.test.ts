@@ -13,3 +13,11 @@ test.each([
   row.vm.reveal({ getBoundingClientRect: () => ({ left, right: left + 80 }) })
   expect(scrollBy.mock.calls).toEqual(scrolls)
 })
+
+test('the neighbours of a revealed item come along as far as they fit between the faded ends', () => {
+  const row = mount(ScrollRow)
+  const scrollBy = vi.fn()
+  Object.assign(row.get('.viewport').element, { scrollBy, getBoundingClientRect: () => ({ left: 0, right: 400 }) })
+  row.vm.reveal(...[200, 350, 500].map((left) => ({ getBoundingClientRect: () => ({ left, right: left + 140 }) })))
+  expect(scrollBy.mock.calls).toEqual([[{ left: 145 }]])
+})
