@@ -65,14 +65,12 @@ defineProps<{ point: ExamPoint; picture: PointPicture }>()
   margin-block: var(--space-1);
 }
 .point-dialog {
-  top: 6vh;
+  --top: 6vh;
   display: flex;
   flex-direction: column;
   gap: var(--space-3);
   width: min(780px, calc(100vw - 32px));
-  max-height: 88vh;
   padding: var(--space-5);
-  overflow: auto;
   overflow-wrap: anywhere;
 }
 .wide {

@@ -70,12 +70,11 @@ function focusDialog(event: Event): void {
   z-index: 31;
 }
 .confirm-dialog {
-  top: 20vh;
+  --top: 20vh;
   display: flex;
   flex-direction: column;
   gap: var(--space-3);
   width: min(500px, calc(100vw - 32px));
-  max-height: 75vh;
   padding: var(--space-5);
   outline: none !important;
   overflow-wrap: anywhere;

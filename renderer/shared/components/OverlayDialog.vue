@@ -31,12 +31,10 @@ defineProps<{ title: string; error: string }>()
 
 <style>
 .overlay-dialog {
-  top: 10vh;
   display: flex;
   flex-direction: column;
   gap: var(--space-3);
   width: min(660px, calc(100vw - 32px));
-  max-height: 80vh;
   padding: var(--space-5);
   overflow-wrap: anywhere;
 }

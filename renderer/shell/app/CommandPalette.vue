@@ -115,9 +115,8 @@ async function run(entry: PaletteEntry | undefined, isRepeated = false): Promise
 
 <style>
 .palette-sheet {
-  top: 12vh;
+  --top: 12vh;
   width: min(620px, calc(100vw - 32px));
-  overflow: hidden;
 }
 .palette-sheet .query {
   width: 100%;

@@ -66,8 +66,7 @@ const groups = [...Object.values(others), go]
 
 <style>
 .sheet.shortcuts {
-  top: 6vh;
-  max-height: 88vh;
+  --top: 6vh;
 }
 .sheet.shortcuts > p {
   margin: var(--space-1) 0 var(--space-2);

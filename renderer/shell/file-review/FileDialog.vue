@@ -71,26 +71,22 @@ function returnFocus(event: Event): void {
 }
 .file-dialog {
   z-index: 33;
-  top: 12vh;
+  --top: 12vh;
   display: flex;
   flex-direction: column;
   gap: var(--space-4);
   width: min(620px, calc(100vw - 32px));
-  max-height: 80vh;
   padding: var(--space-5);
   font-size: 14px;
-  overflow: auto;
   overflow-wrap: anywhere;
 }
 .file-dialog:has(.manifest-picture) {
-  top: 4vh;
+  --top: 4vh;
   width: min(1320px, calc(100vw - 32px));
-  max-height: 92vh;
 }
 .file-dialog:has(.class-table) {
-  top: 6vh;
+  --top: 6vh;
   width: min(1040px, calc(100vw - 32px));
-  max-height: 88vh;
 }
 .file-dialog:focus-visible {
   border-radius: 12px;

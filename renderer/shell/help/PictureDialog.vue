@@ -26,6 +26,7 @@ const emit = defineEmits<{ close: [] }>()
 .dialog.picture-dialog {
   top: 50%;
   width: max-content;
+  max-height: 100vh;
   padding: var(--space-2);
   transform: translate(-50%, -50%);
 }

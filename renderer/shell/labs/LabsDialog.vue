@@ -155,12 +155,10 @@ useIntervalFn(() => void refresh(), refreshMs)
 
 <style>
 .labs-dialog {
-  top: 10vh;
   display: flex;
   flex-direction: column;
   gap: var(--space-3);
   width: min(700px, calc(100vw - 32px));
-  max-height: 80vh;
   padding: var(--space-4) var(--space-5) var(--space-5);
 }
 .labs-dialog .heading {
