@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ArrowLeft, PanelRight } from '@lucide/vue'
+import { ArrowLeft, List, PanelRight } from '@lucide/vue'
 import { computed, ref, shallowRef, useTemplateRef, watch, watchPostEffect } from 'vue'
 import { provideCommands } from '../../shared/stores/app-commands.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
@@ -83,6 +83,14 @@ function openFirstResult(): void {
         <button class="icon-button" aria-label="Back" title="Back" data-repeats @click="goBack">
           <ArrowLeft :size="15" />
         </button>
+        <a
+          class="icon-button to-contents"
+          aria-label="Contents"
+          title="Contents"
+          :href="manualLink(indexPage.name)"
+          @click="query = ''"
+          ><List :size="15"
+        /></a>
         <input
           ref="searchBox"
           v-model="query"
@@ -206,5 +214,40 @@ mark {
   border-radius: 2px;
   background: var(--accent-quiet);
   color: var(--text);
+}
+.to-contents {
+  display: none;
+}
+/* Between a lesson and the panel, the page needs the whole width. The first page lists the others. */
+@container main (width < 720px) {
+  .manual {
+    flex-direction: column;
+  }
+  .side {
+    flex-flow: row wrap;
+    align-items: center;
+    gap: var(--space-1) var(--space-2);
+    width: auto;
+    padding: var(--space-1) var(--space-2);
+    border-right: 0;
+    border-bottom: 1px solid var(--hairline);
+  }
+  .tools {
+    flex: 1 1 220px;
+    min-width: 0;
+    margin: 0;
+  }
+  .beside {
+    margin: 0;
+  }
+  .to-contents {
+    display: inline-grid;
+  }
+  nav {
+    display: none;
+  }
+  .content {
+    padding: var(--space-3) var(--space-4);
+  }
 }
 </style>
