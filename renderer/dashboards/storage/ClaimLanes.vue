@@ -46,7 +46,7 @@ function wiresOf(row: ClaimRow): Wire[] {
 <template>
   <LanePicture
     label="Claims"
-    columns="minmax(0, 5fr) minmax(0, 4fr) minmax(0, 6fr)"
+    columns="minmax(0, 6fr) minmax(0, 6fr) minmax(0, 5fr)"
     :stages="stages"
     :lanes="rows"
     :key-of="keyOf"

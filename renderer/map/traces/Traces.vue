@@ -4,6 +4,7 @@ import type { TraceSummary } from '../../../preload/contract/observe.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { viewedAt } from '../../shared/bridge/past.ts'
 import { useLatest } from '../../shared/bridge/stream.ts'
+import BreakableText from '../../shared/design/BreakableText.vue'
 import Dashboard from '../../shared/design/Dashboard.vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import { counted } from '../../../main/text/number.ts'
@@ -79,7 +80,7 @@ function toggle(group: TraceGroup): void {
                 :aria-current="trace.root.id === rootId"
                 @click="navigation.go('traces', String(trace.root.id))"
               >
-                <span class="fact" :title="trace.root.name">{{ lineText(trace) }}</span>
+                <span class="fact" :title="trace.root.name"><BreakableText :text="lineText(trace)" /></span>
                 <span class="third sum"
                   >{{ counted(trace.spanCount, 'span') }} · {{ durationText(trace.lastAt - trace.root.start) }}</span
                 >

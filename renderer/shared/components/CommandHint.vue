@@ -2,6 +2,7 @@
 import { Copy, SquareTerminal } from '@lucide/vue'
 import { computed } from 'vue'
 import { isAvailable, isOffered } from '../bridge/availability.ts'
+import BreakableText from '../design/BreakableText.vue'
 import { useLab } from '../stores/lab.ts'
 import { useTerminals } from '../stores/terminals.ts'
 import { useToasts } from '../stores/toasts.ts'
@@ -34,7 +35,7 @@ const toasts = useToasts()
     <code v-else class="fact selectable" :class="{ clip: !wrap }" :title="shown"
       ><span class="third">$ </span
       ><template v-for="(part, index) in parts" :key="index"
-        ><span v-if="wrap && part.includes('-')" class="word">{{ part }}</span
+        ><span v-if="wrap && part.includes('-')" class="word"><BreakableText :text="part" /></span
         ><template v-else>{{ part }}</template></template
       ></code
     >

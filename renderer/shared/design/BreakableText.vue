@@ -1,8 +1,8 @@
 <script setup lang="ts">
-/** Lets a name wrap after a slash or colon, or between the words of camel case. */
+/** Lets a name, a path or JSON wrap after its punctuation, or between the words of camel case. */
 defineProps<{ text: string }>()
-const boundary = /(?<=[/:])(?=[a-z])|(?<=[a-z])(?=[A-Z][a-z])/
-const isName = (text: string): boolean => text.length > 16 && text.length < 200
+const boundary = /(?<=[/:.=])(?=[a-z])|(?<=[,:])(?=["{[])|(?<=[a-z])(?=[A-Z][a-z])/
+const isName = (text: string): boolean => text.length > 16 && text.length <= 400
 </script>
 
 <template>

@@ -28,6 +28,13 @@ test('a name is cut once whenever its ends tell it apart', () => {
   expect(allShortest(names)).toEqual(['met…d6b48', 'met…77fq8', 'met…eader'])
 })
 
+test('the pods of one Helm release keep the word that says what each is', () => {
+  const pods = ['grafana-79ff55fcf-xkqzp', 'operator-5d4f8b7c9-b2c4d', 'operator-7887448d46-7z5kc']
+  const shown = allShortest(pods.map((pod) => `monitoring-kube-prometheus-stack-${pod}`))
+  expect(shown[0]).toBe('mon…gra…xkqzp')
+  expect(shown[1]).toMatch(/^mon…ope.*b2c4d$/)
+})
+
 test('forty numbered Services keep their whole numbers, also when one is alone', () => {
   const names = Array.from({ length: 40 }, (_, index) => `payments-gateway-eu-west-${index + 1}-internal`)
   expect(new Set(allShortest(names)).size).toBe(40)

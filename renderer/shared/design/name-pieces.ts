@@ -100,6 +100,15 @@ function likelyDifference(name: string): number[] {
   return found ? [found.index] : []
 }
 
+/** Helm starts every name of a release alike. After a start this long, the word that differs says what a thing is. */
+const sharedStartMin = 20
+const generatedWord = /^[bcdfghjklmnpqrstvwxz2456789]{5,10}(-|$)/
+const namesPartAfterSharedStart = (name: string, [from]: Range): boolean =>
+  from >= sharedStartMin &&
+  name[from - 1] === '-' &&
+  /[a-z]/.test(name.charAt(from)) &&
+  !generatedWord.test(name.slice(from))
+
 /** Splits `name` so that, however far its pieces are shortened, it still differs from each of `others`. */
 export function piecesOf(name: string, others: NameSet): NamePiece[] {
   // A pod's suffix already tells it from its owners, whose names it starts with.
@@ -111,7 +120,8 @@ export function piecesOf(name: string, others: NameSet): NamePiece[] {
   const pieces = piecesAround(name, ranges.length > 0 ? ranges : [ending])
   const isCutTwice = pieces.filter(({ text, kept }) => text.length > kept + 1).length > 1
   const endsSuffice = others.hasOwnEnds(name) && likelyDifference(name).every((position) => position >= ending[0])
-  return isCutTwice && endsSuffice ? piecesAround(name, [ending]) : pieces
+  const needsMiddle = ranges.some((range) => namesPartAfterSharedStart(name, range))
+  return isCutTwice && endsSuffice && !needsMiddle ? piecesAround(name, [ending]) : pieces
 }
 
 function piecesAround(name: string, ranges: readonly Range[]): NamePiece[] {

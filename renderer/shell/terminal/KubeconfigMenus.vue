@@ -95,6 +95,11 @@ const contextChoices = computed(() =>
 .kubeconfig :deep(.choice:not(.namespace)) {
   flex-shrink: 100;
 }
+/* The status beside it is a sentence, which can lose its end. */
+.kubeconfig :deep(.choice.namespace) {
+  flex: none;
+  max-width: min(320px, 32cqw);
+}
 .kubeconfig :deep(.choice:is(:hover, [aria-expanded='true'])) {
   background: var(--depth-hover);
 }

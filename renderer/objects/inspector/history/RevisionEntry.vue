@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { counted } from '../../../../main/text/number.ts'
+import BreakableText from '../../../shared/design/BreakableText.vue'
 import { requestText } from '../../../shared/format/request.ts'
 import { ageText, clockText } from '../../../../main/text/time.ts'
 import { openTraceOf } from '../../../shared/stores/open-trace.ts'
@@ -61,7 +62,7 @@ const isShort = (change: { readonly before?: string; readonly after?: string }):
     </p>
     <ul v-if="shown.length" class="changes selectable">
       <li v-for="change in shown" :key="change.path">
-        <span class="fact path">{{ change.path }}</span>{{ ' ' }}
+        <span class="fact path"><BreakableText :text="change.path" /></span>{{ ' ' }}
         <span v-if="isShort(change)" class="fact values"
           ><del v-if="change.before !== undefined">{{ change.before }}</del
           >{{ ' ' }}<ins v-if="change.after !== undefined">{{ change.after }}</ins></span
