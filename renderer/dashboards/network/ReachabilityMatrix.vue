@@ -9,6 +9,7 @@ import { unenforcedText } from '../../shared/stores/unenforced-policies.ts'
 import { useEvidence } from '../../shared/stores/evidence.ts'
 import { counted } from '../../../main/text/number.ts'
 import type { PeerGroup } from '../../../main/explain/diagnosis/judges/policies.ts'
+import ShortName from '../picture/ShortName.vue'
 import { external, peerGroups, reach, type Reach } from './reachability.ts'
 
 const props = defineProps<{ search: string }>()
@@ -74,15 +75,14 @@ const note = computed(() =>
           <tr>
             <td class="third">From ↓ To →</td>
             <th v-for="to in groups" :key="to.key" scope="col" class="fact">
-              {{ to.name }}<small class="third">{{ scopeOf(to) }}</small>
+              <ShortName :name="to.name" /><small class="third">{{ scopeOf(to) }}</small>
             </th>
           </tr>
         </thead>
         <tbody>
           <tr v-for="{ from, cells } in rows" :key="from.key">
             <th scope="row" class="fact">
-              {{ from.name
-              }}<small class="third">{{ scopeOf(from) }}{{ from.count > 1 ? `, ${from.count} pods` : '' }}</small>
+              <ShortName :name="from.name" /><small class="third">{{ scopeOf(from) }}{{ from.count > 1 ? `, ${from.count} pods` : '' }}</small>
             </th>
             <td v-for="cell in cells" :key="cell.key">
               <button
@@ -121,7 +121,12 @@ th {
   width: 130px;
   min-width: 90px;
   font-weight: 400;
-  overflow-wrap: anywhere;
+}
+th .short-name {
+  max-width: 18ch;
+}
+tbody th .short-name {
+  max-width: 26ch;
 }
 tbody th {
   width: 170px;

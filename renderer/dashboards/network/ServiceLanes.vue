@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import SendTraffic from '../../experiments/traffic/SendTraffic.vue'
 import { nameKey, referenceTo } from '../../../main/explain/objects/object.ts'
 import { isSystem } from '../../../main/explain/objects/workloads.ts'
+import BreakableText from '../../shared/design/BreakableText.vue'
 import MoreItems from '../../shared/design/MoreItems.vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import { counted } from '../../../main/text/number.ts'
@@ -11,6 +12,7 @@ import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import LanePicture from '../picture/LanePicture.vue'
 import PodChip from '../picture/PodChip.vue'
+import ShortName from '../picture/ShortName.vue'
 import type { Wire } from '../picture/wire.ts'
 import { tracePath, type EndpointRow, type ServiceRow } from './services.ts'
 import { isOffered } from '../../shared/bridge/availability.ts'
@@ -40,6 +42,9 @@ function wiresOf(row: ServiceRow): Wire[] {
   const last: Wire = { from: address, to: pods, straight: true, tone: row.ready > 0 ? 'quiet' : 'missing' }
   return [{ from: name, to: address, straight: true }, ...(isExternal(row) ? [] : [last])]
 }
+
+const domainOf = ({ service: { metadata } }: ServiceRow): string =>
+  [metadata.name, metadata.namespace, 'svc', lab.clusterDomain].filter(Boolean).join('.')
 </script>
 
 <template>
@@ -67,13 +72,9 @@ function wiresOf(row: ServiceRow): Wire[] {
       >
         <span class="line">
           <StateMark :mark="cluster.health(lane.service, { mark: lane.mark, sentence: '' }).mark" :size="11" />
-          <b class="fact clip">{{ lane.service.metadata.name }}</b>
+          <b class="line"><ShortName :name="lane.service.metadata.name" /></b>
         </span>
-        <span class="fact second clip"
-          >{{ lane.service.metadata.name }}.{{ lane.service.metadata.namespace }}.svc{{
-            lab.clusterDomain ? `.${lab.clusterDomain}` : ''
-          }}</span
-        >
+        <span class="fact second domain"><BreakableText :text="domainOf(lane)" /></span>
       </button>
       <div
         class="tile"
@@ -116,6 +117,9 @@ function wiresOf(row: ServiceRow): Wire[] {
 </template>
 
 <style scoped>
+.domain {
+  overflow-wrap: anywhere;
+}
 .ends,
 .pods {
   display: flex;

@@ -96,9 +96,9 @@ function wiresOf(row: ClaimRow): Wire[] {
         @click="navigation.selectObject(referenceTo(lane.volume))"
       >
         <span class="line"
-          ><Database :size="16" aria-hidden="true" /><b class="fact clip">{{ lane.volume.metadata.name }}</b></span
+          ><Database :size="16" aria-hidden="true" /><b class="line"><ShortName :name="lane.volume.metadata.name" /></b></span
         >
-        <span class="fact second clip">{{ volumeLocation(lane.volume) }}</span>
+        <ShortName class="second" :name="volumeLocation(lane.volume)" />
         <span v-for="{ node, attached, error } in lane.attachments" :key="node" class="line second" :title="error">
           <StateMark :mark="attached ? 'running' : error ? 'failed' : 'pending'" :size="10" />
           <span class="clip"
@@ -114,9 +114,7 @@ function wiresOf(row: ClaimRow): Wire[] {
         @click="navigation.selectObject(referenceTo(lane.reservedVolume))"
       >
         <span class="line"
-          ><Database :size="16" aria-hidden="true" /><b class="fact clip">{{
-            lane.reservedVolume.metadata.name
-          }}</b></span
+          ><Database :size="16" aria-hidden="true" /><b class="line"><ShortName :name="lane.reservedVolume.metadata.name" /></b></span
         >
         <span class="second">{{ phaseOf(lane.reservedVolume) }}, and not bound to this claim</span>
       </button>

@@ -68,7 +68,7 @@ watch(
 
 /** Prose, such as an event's message, is cut at its end. */
 const isName = (column: DataColumn<T>, row: T): boolean =>
-  !!column.grows && !column.words && /^\S{15,}$/.test(column.text(row))
+  !column.words && !column.whole && /^\S{15,}$/.test(column.text(row))
 
 function onScroll(): void {
   scrollTop.value = scroller.value!.scrollTop

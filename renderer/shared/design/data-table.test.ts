@@ -66,8 +66,8 @@ describe('column widths', () => {
   })
   it('stop at their minimum, below which the table scrolls', () => {
     expect(gridTemplate(three, [8, 60, 40], 12)).toEqual({
-      template: '8ch minmax(18ch, 1fr) 9ch',
-      minWidth: 'calc(35ch + 56px)',
+      template: '8ch minmax(18ch, 1fr) 15ch',
+      minWidth: 'calc(41ch + 56px)',
     })
   })
 })

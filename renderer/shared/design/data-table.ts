@@ -51,7 +51,16 @@ const maxCharacters = 46
 const maxGrowingCharacters = 120
 /** The minimum width to which a column shrinks. */
 const minCharacters = 9
+/** A column of long names keeps enough of each to recognise it. */
+const minNameCharacters = 15
+const longNameCharacters = 17
 const minGrowingCharacters = 18
+
+function minimumOf<T>({ whole, grows, words }: DataColumn<T>, wanted: number): number {
+  if (whole) return wanted
+  const hasNames = !words && wanted >= longNameCharacters
+  return Math.min(wanted, grows ? minGrowingCharacters : hasNames ? minNameCharacters : minCharacters)
+}
 
 /**
  * Builds a CSS grid template that fits each column's text and gives the rest to a growing column. When space is short,
@@ -64,9 +73,7 @@ export function gridTemplate<T>(
   availableWidth = 0,
 ): { readonly template: string; readonly minWidth: string } {
   const wanted = columns.map((_, index) => widths[index] ?? 10)
-  const minimums = columns.map((column, index) =>
-    column.whole ? wanted[index]! : Math.min(wanted[index]!, column.grows ? minGrowingCharacters : minCharacters),
-  )
+  const minimums = columns.map((column, index) => minimumOf(column, wanted[index]!))
   const given =
     availableWidth > 0
       ? shrinkToFit(
