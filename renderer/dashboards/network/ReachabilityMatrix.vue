@@ -82,7 +82,9 @@ const note = computed(() =>
         <tbody>
           <tr v-for="{ from, cells } in rows" :key="from.key">
             <th scope="row" class="fact">
-              <ShortName :name="from.name" /><small class="third">{{ scopeOf(from) }}{{ from.count > 1 ? `, ${from.count} pods` : '' }}</small>
+              <ShortName :name="from.name" /><small class="third"
+                >{{ scopeOf(from) }}{{ from.count > 1 ? `, ${from.count} pods` : '' }}</small
+              >
             </th>
             <td v-for="cell in cells" :key="cell.key">
               <button

@@ -96,8 +96,8 @@ function wiresOf(row: ClaimRow): Wire[] {
         @click="navigation.selectObject(referenceTo(lane.volume))"
       >
         <span class="line"
-          ><Database :size="16" aria-hidden="true" /><b class="line"><ShortName :name="lane.volume.metadata.name" /></b></span
-        >
+          ><Database :size="16" aria-hidden="true" /><b class="line"><ShortName :name="lane.volume.metadata.name" /></b
+        ></span>
         <ShortName class="second" :name="volumeLocation(lane.volume)" />
         <span v-for="{ node, attached, error } in lane.attachments" :key="node" class="line second" :title="error">
           <StateMark :mark="attached ? 'running' : error ? 'failed' : 'pending'" :size="10" />
@@ -114,8 +114,9 @@ function wiresOf(row: ClaimRow): Wire[] {
         @click="navigation.selectObject(referenceTo(lane.reservedVolume))"
       >
         <span class="line"
-          ><Database :size="16" aria-hidden="true" /><b class="line"><ShortName :name="lane.reservedVolume.metadata.name" /></b></span
-        >
+          ><Database :size="16" aria-hidden="true" /><b class="line"
+            ><ShortName :name="lane.reservedVolume.metadata.name" /></b
+        ></span>
         <span class="second">{{ phaseOf(lane.reservedVolume) }}, and not bound to this claim</span>
       </button>
       <div v-else class="tile missing" :data-anchor="`volume ${keyOf(lane)}`">

@@ -15,6 +15,8 @@ const densities = [
   { width: 120, height: 50, gapX: 44, gapY: 30, cost: 6 },
 ]
 const widthMax = 232
+/** A name that no card holds whole needs this much to be recognised. */
+const longNameWidth = 144
 const gapMax = 140
 /** A small application leaves room for this many columns, into which it can grow. */
 const columnsMin = 4
@@ -64,7 +66,8 @@ export function arrange(whole: Shape, room: Size, chosen?: readonly string[]): A
 }
 
 function gridOf({ cards }: Shape, density: number, scale: number, share = 1): Grid {
-  const { width: least, height, gapX, gapY } = densities[density]!
+  const { width: usualLeast, height, gapX, gapY } = densities[density]!
+  const least = Math.max(usualLeast, cards.some(({ width }) => width > widthMax) ? longNameWidth : 0)
   const widths = cards.map(({ width }) => width).sort((a, b) => a - b)
   const width = clamp(widths[Math.ceil(widths.length * share) - 1] ?? 0, least, widthMax)
   return { scale, width, height, pitchX: width + gapX, pitchY: height + gapY }
