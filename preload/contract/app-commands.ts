@@ -79,6 +79,7 @@ const declared = {
   'lab.disconnect': { title: 'Disconnect' },
 
   'time.toggle': { title: 'Pause or resume', keys: [' '] },
+  'time.lately': { title: 'What happened lately' },
   'time.timeline': { title: 'Show or hide the timeline' },
   'time.next': { title: 'Step to the next change', keys: ['.'], repeats: true },
   'time.previous': { title: 'Go back to the previous change', keys: [','], repeats: true },
@@ -231,7 +232,7 @@ export const menus: Readonly<Record<string, readonly (readonly CommandId[])[]>> 
   ],
   Time: [
     ['time.toggle', 'time.slower', 'time.faster'],
-    ['time.timeline', 'time.next', 'time.previous', 'time.event'],
+    ['time.lately', 'time.timeline', 'time.next', 'time.previous', 'time.event'],
     ['time.stepHeld', 'time.release', 'time.breakpoints'],
     ['branch.here'],
   ],

@@ -44,6 +44,24 @@ export interface CommandSummary extends CommandName {
   readonly components: readonly ComponentName[]
   /** The root spans of its first requests, leaving out discovery after the first. */
   readonly rootIds: readonly number[]
+  /** What the cluster did by itself in its story, oldest first. */
+  readonly happenings?: readonly Happening[]
+}
+
+/** Something that the cluster did by itself, with its repeats. It can be part of the story of a user's command. */
+export interface Happening {
+  readonly type:
+    'scaled' | 'ran' | 'evicted' | 'crashed' | 'failed' | 'unready' | 'probe-failed' | 'recovered' | 'elected'
+  /** Short enough to mark a chart: `storefront scaled to 4`. */
+  readonly title: string
+  /** What it last happened to, such as a pod. */
+  readonly object: ObjectKey
+  /** That object's topmost owner, or else the object. */
+  readonly workload: ObjectKey
+  /** When it last happened. */
+  readonly time: number
+  readonly firstAt: number
+  readonly count: number
 }
 
 export type Subject =

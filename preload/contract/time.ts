@@ -42,6 +42,8 @@ export interface TimelineMark extends TimelineEntry {
   readonly type: 'command' | 'fault'
   /** For a fault that components' findings name. */
   readonly causes?: { readonly code: CauseCode; readonly machines: readonly string[] }
+  /** It begins no story, as a hold of the debugger. */
+  readonly hasNoStory?: true
 }
 
 export interface TimelineState {

@@ -27,6 +27,7 @@ const ordered: readonly string[] = [
   'shell/menu',
   'shell/labs',
   'shell/timeline',
+  'shell/lately',
   'learning/lesson-text',
   'shell/settings',
   'objects/editor',

@@ -14,6 +14,7 @@ import type { LoopDriver } from '../../api/client/loop/loop.ts'
 import { loopsOf, type LoopRegistry } from '../../api/client/loop/registry.ts'
 import type { Kernel } from '../../kernel/kernel.ts'
 import type { Pacer } from '../../kernel/pacer.ts'
+import type { CommandLog } from '../../explain/observer/history/command-log.ts'
 import type { RequestFeed } from '../../explain/observer/recording/request-feed.ts'
 import { checkedSpec, invalid } from './breakpoint-spec.ts'
 import { Breakpoints } from './breakpoints.ts'
@@ -37,7 +38,7 @@ export interface DebuggedCluster {
   readonly pacer: Pacer
   readonly nodes: ReadonlyMap<string, unknown>
   readonly options: { readonly exam?: boolean }
-  readonly observer: { readonly requests: RequestFeed; readonly log: { mark(type: 'command', text: string): void } }
+  readonly observer: { readonly requests: RequestFeed; readonly log: Pick<CommandLog, 'mark'> }
   readonly load: { readonly objects: ServedObjects }
   readonly inputs: { enterUpcomingAsPaused(): void }
   onTimeChange(listener: () => void): unknown
@@ -223,7 +224,7 @@ export class Debugger {
     for (const loop of this.#registry.loops(id))
       if (held) loop.held = true
       else loop.release()
-    this.#cluster.observer.log.mark('command', `${held ? 'Hold' : 'Release'} the ${title}`)
+    this.#cluster.observer.log.mark('command', `${held ? 'Hold' : 'Release'} the ${title}`, { hasNoStory: true })
   }
 
   #delay({ id, title }: Target, delayMs: number): void {
@@ -232,7 +233,8 @@ export class Debugger {
     if (delayMs === 0) delays.delete(id)
     else delays.set(id, { since: delays.get(id)?.since ?? this.#cluster.kernel.now(), delayMs })
     for (const loop of this.#registry.loops(id)) loop.delayWatch(delayMs)
-    this.#cluster.observer.log.mark('command', `${delayMs === 0 ? 'Restore' : 'Delay'} the watch of the ${title}`)
+    const text = `${delayMs === 0 ? 'Restore' : 'Delay'} the watch of the ${title}`
+    this.#cluster.observer.log.mark('command', text, { hasNoStory: true })
   }
 
   #step(target: Target, key: string | undefined): Step {

@@ -45,10 +45,14 @@ export function maskFor({ history, secrets }: MaskedHistory, subject: Subject | 
 }
 
 /** The window only compares `line` with the terminal's rows. */
-const maskedCommand = ({ argv, title, invocation, ...others }: CommandSummary, masked: TextMask): CommandSummary => ({
+const maskedCommand = (
+  { argv, title, invocation, happenings, ...others }: CommandSummary,
+  masked: TextMask,
+): CommandSummary => ({
   ...others,
   title: masked(title),
   invocation: invocation && maskedData(invocation, masked),
+  ...(happenings && { happenings: happenings.map((each) => ({ ...each, title: masked(each.title) })) }),
   ...(argv && { argv: maskedArguments(argv).map(masked) }),
 })
 

@@ -35,9 +35,15 @@ const mark = computed(() => {
   if (index === undefined) return undefined
   const from = props.view.trendTo - trendMs
   const end = from + (index + 1) * trendStepMs
-  const near = commands.stories.filter(({ startedAt }) => startedAt < end && startedAt >= end - 2 * trendStepMs)
-  const story = near.findLast(({ origin }) => origin !== 'cluster') ?? near.at(-1)
-  return story && { story, share: (story.startedAt - from) / trendMs }
+  const near = commands.stories
+    .flatMap(({ id, origin, title, startedAt, happenings = [] }) => [
+      { id, title, time: startedAt, isUsers: origin !== 'cluster' },
+      ...happenings.map((each) => ({ id, title: each.title, time: each.time, isUsers: false })),
+    ])
+    .filter(({ time }) => time < end && time >= end - 2 * trendStepMs)
+    .sort((a, b) => a.time - b.time)
+  const story = near.find(({ isUsers }) => isUsers) ?? near[0]
+  return story && { story, share: (story.time - from) / trendMs }
 })
 const percent = (share: number): string => `${100 * share}%`
 </script>

@@ -20,6 +20,7 @@ defineProps<{
   align?: 'start'
   description?: string
 }>()
+defineEmits<{ toggle: [isOpen: boolean] }>()
 const trigger = useTemplateRef<ComponentPublicInstance>('trigger')
 let chosen: MenuAction | undefined
 const choose = (action: MenuAction): void => void (chosen = action)
@@ -36,7 +37,7 @@ function onClosed(event: Event): void {
 </script>
 
 <template>
-  <DropdownMenuRoot :modal="false">
+  <DropdownMenuRoot :modal="false" @update:open="$emit('toggle', $event)">
     <DropdownMenuTrigger ref="trigger" v-bind="$attrs"><slot /></DropdownMenuTrigger>
     <DropdownMenuPortal>
       <DropdownMenuContent

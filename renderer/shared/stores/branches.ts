@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia'
 import { computed, ref, shallowRef, watch } from 'vue'
 import type { BranchPoint, BranchRequest, RefusedBranch } from '../../../preload/contract/branch.ts'
-import type { TimelineMark } from '../../../preload/contract/time.ts'
+import type { TimelineEntry } from '../../../preload/contract/time.ts'
 import { waysBack, type Confirmed } from './confirmation.ts'
 import { useLab } from './lab.ts'
 import { useLesson } from './lessons.ts'
@@ -31,7 +31,7 @@ export type BranchDialog =
 /** A timeline instant includes all events at that time, so "before" is one microsecond earlier. */
 const justBeforeMs = 0.001
 
-export const beforeMark = ({ time, text }: TimelineMark): BranchTarget => ({
+export const beforeMark = ({ time, text }: TimelineEntry): BranchTarget => ({
   point: { type: 'time', time: time - justBeforeMs },
   label: `before ${text}`,
 })
@@ -134,7 +134,6 @@ export const useBranches = defineStore('branches', () => {
     leaveView,
     /** Branches from the viewed instant. */
     branchHere: () => branchAt(viewedInstant()),
-    branchBeforeMark: (mark: TimelineMark) => branchAt(beforeMark(mark)),
     branchBeforeCommand: (command: CommandSummary) => branchAt(beforeCommand(command)),
     cancel: () => attempt('The replay was not cancelled', call('branch.cancel', null)),
     show(side: 'branch' | 'original'): void {

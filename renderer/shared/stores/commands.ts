@@ -7,14 +7,20 @@ import { useLatest } from '../bridge/stream.ts'
 import { useDiagnosisVisibility } from './diagnosis-visibility.ts'
 import { useLesson } from './lessons.ts'
 
+const isCommand = ({ origin }: CommandSummary): boolean => origin === 'command'
+
 /** The user's recent commands, and the other beginnings of stories. Every list is newest first. */
 export const useCommands = defineStore('commands', () => {
   const diagnosis = useDiagnosisVisibility()
   const lesson = useLesson()
   const { value: list } = useLatest('observe.commands', () => null)
-  const all = computed(() => (list.value ?? []).filter(({ origin }) => origin === 'command'))
-  /** A fault's story, or a failure's, would give a hidden diagnosis away. */
-  const everything = computed(() => (diagnosis.visible ? (list.value ?? []) : all.value))
+  /** A fault, or what the cluster did by itself, would give a hidden diagnosis away. */
+  const everything = computed((): readonly CommandSummary[] =>
+    diagnosis.visible
+      ? (list.value ?? [])
+      : (list.value ?? []).filter(isCommand).map(({ happenings: _, ...rest }) => rest),
+  )
+  const all = computed(() => everything.value.filter(isCommand))
   const hasBegun = ({ startedAt }: CommandSummary): boolean => startedAt <= (soughtAt.value ?? Infinity)
   /** Lessons also experiment with writes that store nothing. */
   const isStory = ({ notable, wrote }: CommandSummary): boolean => notable || (wrote && Boolean(lesson.state))
@@ -22,6 +28,8 @@ export const useCommands = defineStore('commands', () => {
   return {
     all,
     everything,
+    /** False while a lesson leaves only the commands in `everything`. */
+    isComplete: computed(() => diagnosis.visible),
     /** The commands that had begun at the viewed time. */
     begun: computed(() => all.value.filter(hasBegun)),
     /** What changed something or failed, and had begun at the viewed time. */

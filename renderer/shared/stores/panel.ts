@@ -3,7 +3,8 @@ import { computed, shallowRef } from 'vue'
 import type { ObjectReference } from '../../../main/explain/objects/object.ts'
 
 /** `map` is what the map's route names: a story, a connection, the faults or the versions. */
-export type PanelPart = 'inspector' | 'map' | 'traffic' | 'fields' | 'breakpoint' | 'exercise' | 'manual' | 'example'
+export type PanelPart =
+  'inspector' | 'map' | 'traffic' | 'fields' | 'breakpoint' | 'exercise' | 'manual' | 'example' | 'lately'
 
 /** The object or process that the inspector shows. */
 export type Selection =

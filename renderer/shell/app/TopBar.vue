@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { Bot, ChevronDown, CircleSlash, Search, SquareTerminal } from '@lucide/vue'
+import { Bot, ChevronDown, CircleSlash, List, Search, SquareTerminal } from '@lucide/vue'
 import { computed, defineAsyncComponent } from 'vue'
 import { useTraffic } from '../../experiments/traffic/store.ts'
 import { commandKeyText } from '../../shared/design/keys.ts'
@@ -13,6 +13,7 @@ import { overlay } from '../../shared/stores/overlay.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
 import { useAssistant } from '../assistant/store.ts'
 import { showLabs } from '../labs/labs.ts'
+import { useLately } from '../lately/store.ts'
 import MenuButton from '../menu/MenuButton.vue'
 import ClockControls from '../timeline/ClockControls.vue'
 import ClusterStatus from './ClusterStatus.vue'
@@ -32,6 +33,7 @@ const assistantText = computed(() => {
 const branches = useBranches()
 const debug = useDebugger()
 const lab = useLab()
+const lately = useLately()
 const lesson = useLesson()
 const notes = useNotes()
 const terminals = useTerminals()
@@ -103,6 +105,15 @@ const isDebugging = computed(
         @click="terminals.focus()"
       >
         <SquareTerminal :size="16" :stroke-width="1.75" />
+      </button>
+      <button
+        v-if="isOffered('observe.story')"
+        class="status-button"
+        :aria-expanded="lately.isShown"
+        title="What you and the cluster did lately"
+        @click="lately.toggle()"
+      >
+        <List :size="14" aria-hidden="true" />Lately
       </button>
       <ClockControls v-if="isOffered('time.pause')" />
     </div>

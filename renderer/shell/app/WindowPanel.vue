@@ -21,6 +21,7 @@ import { useNavigation } from '../../shared/stores/navigation.ts'
 import { usePanel } from '../../shared/stores/panel.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
 import { suggestionsEntry } from '../labs/example.ts'
+import { useLately } from '../lately/store.ts'
 import PanelHistory from './PanelHistory.vue'
 
 const BreakpointPanel = defineAsyncComponent(() => import('../../dashboards/debugger/BreakpointPanel.vue'))
@@ -28,6 +29,7 @@ const ExamplePanel = defineAsyncComponent(() => import('../../learning/example/E
 const ExercisePanel = defineAsyncComponent(() => import('../../learning/exercises/ExercisePanel.vue'))
 const FieldReference = defineAsyncComponent(() => import('../../objects/field-reference/FieldReference.vue'))
 const Inspector = lazyView(() => import('../../objects/inspector/Inspector.vue'))
+const LatelyPanel = defineAsyncComponent(() => import('../lately/LatelyPanel.vue'))
 const ManualPanel = defineAsyncComponent(() => import('../help/ManualPanel.vue'))
 const ReplayPanel = defineAsyncComponent(() => import('../../experiments/rehearsal/ReplayPanel.vue'))
 const TrafficPanel = defineAsyncComponent(() => import('../../experiments/traffic/TrafficPanel.vue'))
@@ -40,6 +42,7 @@ const debug = useDebugger()
 const exercise = useExercise()
 const fieldReference = useFieldReference()
 const lab = useLab()
+const lately = useLately()
 const lesson = useLesson()
 const navigation = useNavigation()
 const panel = usePanel()
@@ -97,6 +100,7 @@ watch([() => panel.shown, () => panel.previous], async () => {
       <ExamplePanel v-if="lab.state?.example" />
       <div :ref="setSlot" class="slot" />
       <FieldReference v-if="fieldReference.isOpen" v-show="panel.shown === 'fields'" />
+      <LatelyPanel v-if="lately.isOpen" v-show="lately.isShown" />
       <ManualPanel v-if="panel.shown === 'manual'" />
       <TrafficPanel v-if="traffic.isShown" />
       <aside

@@ -26,6 +26,7 @@ import { useManual } from '../help/store.ts'
 import { storyCommands } from '../story/story-commands.ts'
 import { openExample, suggestionsEntry } from '../labs/example.ts'
 import { showLabs, showRecentlyDeleted } from '../labs/labs.ts'
+import { useLately } from '../lately/store.ts'
 import { useTimeline } from '../timeline/store.ts'
 import { leaveOrEnterTerminal } from './leave-terminal.ts'
 import { pictureCommands } from './picture-commands.ts'
@@ -149,6 +150,7 @@ function timeCommands(): CommandHandlers {
   const debug = useDebugger()
   return {
     'time.toggle': { run: time.toggle },
+    'time.lately': { run: useLately().open },
     'time.timeline': { run: timeline.toggle },
     'time.next': { run: () => timeline.step('next') },
     'time.previous': { run: () => timeline.step('previous') },

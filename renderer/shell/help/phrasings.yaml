@@ -98,6 +98,7 @@ stories-reference/follow-a-request: trace a request, path of a packet, why did c
   hops through dns and the service, where was my connection dropped, traces view, why does my request time out,
   debug a dns lookup or connection
 stories-reference/share-a-story: export a story as html or markdown, send an explanation to someone
+stories-reference/what-happened-lately: what changed in the last five minutes, recent activity, list of earlier stories
 dashboards: components view, look inside the control plane, how a component works, internals
 dashboards/api-server: why was my request refused, authentication authorization and admission gates
 dashboards/etcd: see the keys in etcd, raft log, etcd leader

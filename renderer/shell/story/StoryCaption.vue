@@ -15,7 +15,7 @@ import { lengthOf, prose, unmarked } from '../../../main/text/marked-text.ts'
 import CauseText from '../../shared/design/CauseText.vue'
 import ChapterTrack from './ChapterTrack.vue'
 import { lineResults, placeInLine } from './line-words.ts'
-import SubjectMenu from './SubjectMenu.vue'
+import SubjectButton from './SubjectButton.vue'
 import { sentencesOf } from '../../../main/text/sentences.ts'
 import { useWholeSentences } from './whole-sentences.ts'
 
@@ -86,7 +86,7 @@ const picture = computed(() => subject.isOnMap && player.step?.component)
     data-part="following"
   >
     <template v-if="subject.offered.subject && !subject.isOnMap">
-      <SubjectMenu />
+      <SubjectButton />
       <button
         v-if="subject.canRelease && !hasBegun"
         class="icon-button"

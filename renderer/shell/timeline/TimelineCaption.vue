@@ -4,7 +4,7 @@ import { computed } from 'vue'
 import { appCommands } from '../../../preload/contract/app-commands.ts'
 import { useAppCommands } from '../../shared/stores/app-commands.ts'
 import { useTime } from '../../shared/stores/time.ts'
-import { beforeMark, useBranches, viewedInstant } from '../../shared/stores/branches.ts'
+import { useBranches, viewedInstant } from '../../shared/stores/branches.ts'
 import { ageText, clockText } from '../../../main/text/time.ts'
 import { isPast } from '../../shared/bridge/past.ts'
 import { commandKeyText } from '../../shared/design/keys.ts'
@@ -22,14 +22,6 @@ const steps = [
   { id: 'time.next', icon: StepForward },
 ] as const
 
-function jump(event: Event): void {
-  const mark = timeline.marks[Number((event.target as HTMLSelectElement).value)]
-  if (mark) timeline.seek(mark.time, mark.text)
-}
-const chosen = computed(() =>
-  isPast.value ? timeline.marks.findIndex((mark) => mark.time === time.now && mark.text === timeline.caption) : -1,
-)
-const chosenMark = computed(() => timeline.marks[chosen.value])
 const idleText = computed(() =>
   time.paused
     ? 'Reads return the state at this instant. Step to run to the next change.'
@@ -73,35 +65,23 @@ const idleText = computed(() =>
         /></template>
         <span v-else-if="!isPast" class="second clip">{{ idleText }}</span>
       </p>
-      <select
-        v-if="timeline.marks.length"
-        class="field"
-        aria-label="Commands and faults"
-        :value="chosen"
-        @change="jump"
-      >
-        <option :value="-1" disabled>Go to a command or fault…</option>
-        <option v-for="(mark, index) in timeline.marks" :key="index" :value="index">
-          {{ clockText(mark.time) }} {{ mark.text }}
-        </option>
-      </select>
       <button
         v-if="branches.inLesson && isPast"
         class="button"
         title="Return the lesson and its cluster to this moment"
         :disabled="branches.replay !== undefined"
-        @click="branches.askToGoBack(chosenMark ? beforeMark(chosenMark) : viewedInstant())"
+        @click="branches.askToGoBack(timeline.act?.before ?? viewedInstant())"
       >
-        {{ chosenMark ? 'Go back to before it' : 'Go back to here' }}
+        {{ timeline.act ? 'Go back to before it' : 'Go back to here' }}
       </button>
       <button
         v-if="branches.allowed"
         class="button"
         title="Continue from this moment in a temporary copy of the lab"
         :disabled="branches.replay !== undefined"
-        @click="chosenMark ? branches.branchBeforeMark(chosenMark) : branches.branchHere()"
+        @click="branches.branchAt(timeline.act?.before ?? viewedInstant())"
       >
-        {{ chosenMark ? `Branch before this ${chosenMark.type}` : 'Branch from here' }}
+        {{ timeline.act ? `Branch before this ${timeline.act.type}` : 'Branch from here' }}
       </button>
     </div>
   </section>
@@ -137,11 +117,5 @@ p {
   flex: 1;
   gap: var(--space-1);
   min-width: 0;
-}
-select {
-  flex: 0 1 200px;
-  width: 0;
-  min-width: 48px;
-  text-overflow: ellipsis;
 }
 </style>

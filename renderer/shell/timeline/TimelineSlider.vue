@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import { idleRefreshMs } from '../../../preload/contract/time.ts'
 import { pressesKeyOf } from '../../shared/design/keys.ts'
+import { beforeMark } from '../../shared/stores/branches.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import { clockText } from '../../../main/text/time.ts'
@@ -74,7 +75,7 @@ function onKey(event: KeyboardEvent): void {
       @pointercancel="frozenScale = undefined"
       @blur="frozenScale = undefined"
     />
-    <!-- The list beside it has the same marks for the keyboard and screen readers. -->
+    <!-- Lately has the same commands and faults, for the keyboard and screen readers. -->
     <div class="marks" aria-hidden="true">
       <span
         v-for="(mark, index) in timeline.marks"
@@ -82,7 +83,7 @@ function onKey(event: KeyboardEvent): void {
         :class="mark.type"
         :style="{ left: `${percent(mark.time)}%` }"
         :title="`${clockText(mark.time)} ${mark.text}`"
-        @click="timeline.seek(mark.time, mark.text)"
+        @click="timeline.seek(mark.time, mark.text, { type: mark.type, before: beforeMark(mark) })"
       />
     </div>
   </div>

@@ -1,5 +1,7 @@
 import { defineStore } from 'pinia'
 import { computed, ref, shallowRef, watch } from 'vue'
+import type { TimelineMark } from '../../../preload/contract/time.ts'
+import type { BranchTarget } from '../../shared/stores/branches.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import { useToasts } from '../../shared/stores/toasts.ts'
@@ -9,6 +11,12 @@ import { useLatest } from '../../shared/bridge/stream.ts'
 import { isPast, soughtAt, viewAt } from '../../shared/bridge/past.ts'
 
 const changesShown = 3
+
+/** The user's command or fault at the viewed instant. */
+export interface ViewedAct {
+  readonly type: TimelineMark['type']
+  readonly before: BranchTarget
+}
 
 /** Timeline navigation: seeks to past instants, and steps between object changes. */
 export const useTimeline = defineStore('timeline', () => {
@@ -27,11 +35,13 @@ export const useTimeline = defineStore('timeline', () => {
   const isShown = computed(
     () => isOffered('time.timeline') && time.known && (isAskedFor.value || soughtAt.value !== undefined),
   )
+  const act = shallowRef<ViewedAct>()
   let stepping = false
 
-  function seek(at: number | undefined, text = ''): void {
+  function seek(at: number | undefined, text = '', actThere?: ViewedAct): void {
     viewAt(at === undefined ? at : Math.max(at, from.value))
     caption.value = text
+    act.value = actThere
   }
 
   async function seekChange(direction: 'previous' | 'next'): Promise<void> {
@@ -67,5 +77,15 @@ export const useTimeline = defineStore('timeline', () => {
   watch(from, (earliest) => (soughtAt.value ?? Infinity) < earliest && seek(earliest, 'Oldest recorded state'))
   watch([() => time.present, () => time.paused], () => isPast.value || (caption.value = ''), { flush: 'sync' })
 
-  return { from, marks: computed(() => state.value?.marks ?? []), caption, moreChanges, isShown, toggle, seek, step }
+  return {
+    from,
+    marks: computed(() => state.value?.marks ?? []),
+    caption,
+    act: computed(() => (soughtAt.value === undefined ? undefined : act.value)),
+    moreChanges,
+    isShown,
+    toggle,
+    seek,
+    step,
+  }
 })

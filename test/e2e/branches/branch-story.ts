@@ -5,7 +5,7 @@ import type { Bridge } from '../../../preload/contract/bridge.ts'
 import { until } from '../../support/until.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { orrery, root, type LabProcess } from '../support/lab-process.ts'
-import { chooseForBranch, openTimeline, shownSide } from '../support/frame.ts'
+import { chooseForBranch, chooseInLately, shownSide } from '../support/frame.ts'
 
 export type Scene = 'traffic' | 'rollout' | 'loss' | 'branch' | 'fix' | 'no-loss' | 'compare'
 
@@ -78,9 +78,7 @@ export async function playBranchStory(lab: LabProcess, page: Page, at: (scene: S
   await strip.getByRole('list', { name: 'Causes of failures' }).waitFor()
   await at('loss')
 
-  await openTimeline(page)
-  const marks = page.getByRole('combobox', { name: 'Commands and faults' })
-  await marks.selectOption({ label: await marks.getByRole('option', { name: /set image/ }).innerText() })
+  await chooseInLately(page, 'set image', 'Go to this moment')
   await button(page, 'Branch before this command').click()
   await shownSide(page, 'Branch').waitFor({ timeout: 90_000 })
   await strip.getByText('No failed requests').waitFor()

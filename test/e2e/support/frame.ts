@@ -40,6 +40,17 @@ export async function openTimeline(page: Page): Promise<Locator> {
   return slider
 }
 
+/** Chooses from the menu of the newest entry of Lately that has this text, and closes the list. */
+export async function chooseInLately(page: Page, text: string, item: string): Promise<void> {
+  const list = page.getByRole('region', { name: 'Lately' })
+  const opener = page.getByRole('button', { name: 'Lately', exact: true })
+  if ((await opener.getAttribute('aria-expanded')) !== 'true') await opener.click()
+  await list.locator('[data-entry]', { hasText: text }).first().getByTitle('Actions').click()
+  await page.getByRole('menuitem', { name: item }).click()
+  await page.getByRole('menu').waitFor({ state: 'detached' })
+  await list.getByRole('button', { name: 'Close Lately' }).click()
+}
+
 /** The side of a branch that the window shows. */
 export const shownSide = (page: Page, name: 'Branch' | 'Original'): Locator =>
   page.getByRole('region', { name: 'Branch', exact: true }).getByRole('button', { name, exact: true, pressed: true })

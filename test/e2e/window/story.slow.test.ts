@@ -9,7 +9,7 @@ import { runInSequence } from '../../support/sequence.ts'
 import { expectAccessible } from '../support/accessibility.ts'
 import { connectBridge } from '../support/bridge-client.ts'
 import { launchBrowser } from '../support/browser.ts'
-import { switchSide } from '../support/frame.ts'
+import { chooseInLately, switchSide } from '../support/frame.ts'
 import { bundle, startLab, type LabProcess } from '../support/lab-process.ts'
 import { illegibleTexts } from '../support/legibility.ts'
 import {
@@ -159,7 +159,7 @@ test('✕, Esc and a new command each close the story', async () => {
 test('a chapter shows the cluster as it was, without later pods', async () => {
   await pods().toBe(3)
   await button(/^Story of/).click()
-  await page.getByRole('menuitem', { name: 'kubectl create deploy web' }).click()
+  await chooseInLately(page, 'kubectl create deploy web', 'Follow on the map')
   await openStory(page, 'kubectl create deploy web')
   await showPicture(page, 'Cluster')
   await pods().toBe(0)

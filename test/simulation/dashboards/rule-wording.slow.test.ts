@@ -130,7 +130,7 @@ test('an autoscaler waits for its window, and stops at minReplicas', async () =>
   expect(await wordsOf(autoscaler, 100)).toMatch(
     /cpu has been below its target of 80%.* 60 s \(the stabilization window\)/,
   )
-  const { id } = observer.history.commands.list().find(({ title }) => title === 'Autoscaling of Deployment idle')!
+  const { id } = observer.history.commands.list().find(({ title }) => title === 'idle scaled to 2')!
   expect(textOf({ type: 'command', id })).toMatch(
     /the target is 80%, and minReplicas is 2, .* from 3 to 2\. No reading in the last 60 s/,
   )

@@ -1,3 +1,4 @@
+import { objectText } from '../../../main/explain/observer/history/causes.ts'
 import type { CommandSummary, Subject } from '../../../preload/contract/history.ts'
 import type { Chapter, StoryStep } from '../../../preload/contract/story.ts'
 import { storyOf } from '../support/history.ts'
@@ -16,11 +17,11 @@ export function newestStory(lab: SimulatedLab, matches: (command: CommandSummary
   return { ...storyOf(lab, subject), subject }
 }
 
-/** For a story that the cluster began, whose title names its object. */
+/** For a story that the cluster began, by its workload's kind and name. */
 export const begunBy =
   (object: string) =>
-  ({ origin, title }: CommandSummary): boolean =>
-    origin === 'cluster' && title.includes(object)
+  ({ origin, happenings = [] }: CommandSummary): boolean =>
+    origin === 'cluster' && happenings.some(({ workload }) => objectText(workload) === object)
 
 /** A chapter that begins with a request or a pod's admission stands for what came of it. */
 function resultOf(step: StoryStep | Chapter): StoryStep {

@@ -3,6 +3,7 @@ import type { ObjectKey } from '../../../../preload/contract/topics/records.ts'
 import type { Pod } from '../../../api/generated/types.ts'
 import { nameOfKey } from '../../../api/machinery/component-record.ts'
 import type { Command } from './command.ts'
+import { occurrenceOf, type HappeningOccurrence } from './happenings.ts'
 import type { Stories } from './stories.ts'
 import type { RecordStore } from './record-store.ts'
 import { standingOf, gone, type Standing } from './standing.ts'
@@ -44,6 +45,10 @@ export const isProgress = ({ effect, isTrigger }: WriteFacts): boolean =>
 
 const isFailureReport = ({ effect: { type } }: WriteFacts): boolean =>
   type === 'warning' || type === 'waiting' || type === 'unschedulable'
+
+const failureTypes = new Set<HappeningOccurrence['type']>(['evicted', 'crashed', 'failed', 'unready', 'probe-failed'])
+const isFailure = ({ type, object }: HappeningOccurrence): boolean =>
+  failureTypes.has(type) && !object.startsWith('Pod/kube-system/')
 
 /** The kubelet finds a network plugin by polling, so no span leads from its pod to a Ready node. */
 const installsCni = (pod: Pod | undefined): boolean =>
@@ -107,29 +112,36 @@ export class Causes {
     const waited = this.waits.isEmpty ? undefined : this.#ofWaiting(spanId, reconcileId, write, own)
     const caused = waited ?? this.#ofScaling(reconcileId || spanId, write, own)
     if (caused) return caused
-    const title = this.#timerTitle(write, own)
+    const occurrence = occurrenceOf(write, this.#store)
+    const isTimed = occurrence !== undefined && this.#isTimed(occurrence, own)
     const about = write.endpoints?.added[0] ?? write.endpoints?.removed[0] ?? write.object
     const restored = this.#restored.get(program)
     const isRestored = restored !== undefined && restored.until >= this.#now()
-    const other = isRestored && !title ? this.of(spanId, about, write.node) : undefined
-    if (isRestored && (title || other?.origin === 'cluster' || (other && isNewer(restored.command, other)))) {
+    const other = isRestored && !isTimed ? this.of(spanId, about, write.node) : undefined
+    if (isRestored && (isTimed || other?.origin === 'cluster' || (other && isNewer(restored.command, other)))) {
       this.#commands.adopt(reconcileId || spanId, restored.command)
       if (write.effect.type === 'bound' && write.owner?.startsWith('Job/'))
         this.expect(write.owner, restored.command, { isSettled: false })
       return restored.command
     }
-    const found = title ? undefined : this.claim(spanId, about, write.node)
-    if (found || this.#now() < this.startingUntil) return found
-    const begun = title ?? this.#failureTitle(write)
-    if (!begun) return undefined
-    const story = this.#commands.ofCluster(begun, this.#now(), idleMs)
-    this.#commands.adopt(reconcileId || spanId, story)
+    const found = isTimed ? undefined : this.claim(spanId, about, write.node)
+    if (found || !occurrence || !(isTimed || isFailure(occurrence))) return found
+    const story = this.begin(occurrence)
+    if (story) this.#commands.adopt(reconcileId || spanId, story)
     return story
+  }
+
+  /** Begins or continues a story of the cluster's own, unless the lab is starting. */
+  begin(occurrence: HappeningOccurrence): Command | undefined {
+    return this.#now() < this.startingUntil ? undefined : this.#commands.ofCluster(occurrence, idleMs)
   }
 
   /** Gives a write its standing, and keeps its object in the story, if it has one, until it settles. */
   wrote(write: WriteFacts, command: Command | undefined, isUsers: boolean): void {
     const { object, kind, effect, change, isTrigger } = write
+    const occurrence = command && !isUsers ? occurrenceOf(write, this.#store) : undefined
+    // A probe fails in many a normal start, and its Events do not count its failures.
+    if (command && occurrence && occurrence.type !== 'probe-failed') this.#commands.happened(command, occurrence)
     // A pod whose probe keeps failing has not come to rest, although its status says nothing.
     const warned = command && effect.type === 'warning' && kind === 'Event' ? this.#openOf(object) : undefined
     if (warned && warned.until !== Infinity)
@@ -250,24 +262,10 @@ export class Causes {
   }
 
   /** A schedule and a metric are causes of their own, unless the story set them up. */
-  #timerTitle({ object, kind, owner, effect }: WriteFacts, own: Command | undefined): string | undefined {
-    if (effect.type === 'scaled' && effect.isAutoscaled && !own) return `Autoscaling of ${objectText(object)}`
-    if (effect.type !== 'created' || kind !== 'Job' || !owner?.startsWith('CronJob/')) return undefined
-    const title = objectText(owner)
-    for (const { command, request } of own ? this.#store.naming(owner) : [])
-      if (command === own && request?.userRoot) return undefined
-    return title
-  }
-
-  #failureTitle({ object, owner, effect }: WriteFacts): string | undefined {
-    const isFailure =
-      effect.type === 'phase'
-        ? effect.phase === 'Failed' || effect.phase === 'not ready'
-        : effect.type === 'exited' ||
-          (effect.type === 'node' && effect.state !== 'Ready') ||
-          (effect.type === 'warning' && effect.reason === 'Unhealthy')
-    if (!isFailure || object.startsWith('Pod/kube-system/')) return undefined
-    const nearest = owner ?? object
-    return `Failure of ${objectText(this.#store.ownersOf(nearest).at(-1) ?? nearest)}`
+  #isTimed({ type, workload }: HappeningOccurrence, own: Command | undefined): boolean {
+    if (type !== 'ran') return type === 'scaled' && !own
+    return (
+      !own || ![...this.#store.naming(workload)].some(({ command, request }) => command === own && request?.userRoot)
+    )
   }
 }

@@ -97,13 +97,12 @@ export class CommandLog {
   injected(title: string, recovery: Recovery | undefined, causes: TimelineMark['causes']): Command {
     const command = Object.assign(this.stories.addFault(title, this.#kernel.now()), { recovery })
     this.changes.add(command)
-    this.mark('fault', title, causes)
+    this.mark('fault', title, causes && { causes })
     return command
   }
 
-  mark(type: TimelineMark['type'], text: string, causes?: TimelineMark['causes']): void {
-    if (this.marks.push({ type, text, time: this.#kernel.now(), ...(causes && { causes }) }) > marksMax)
-      this.marks.shift()
+  mark(type: TimelineMark['type'], text: string, details?: Pick<TimelineMark, 'causes' | 'hasNoStory'>): void {
+    if (this.marks.push({ type, text, time: this.#kernel.now(), ...details }) > marksMax) this.marks.shift()
   }
 
   wrote(request: WatchedRequest, change: ObjectChange): void {

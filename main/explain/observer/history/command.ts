@@ -2,7 +2,7 @@ import type { Recovery } from '../../../../preload/contract/bisect.ts'
 import type { ComponentFault } from '../../../../preload/contract/component-health.ts'
 import type { ComponentName } from '../../../../preload/contract/components.ts'
 import type { LabEvidence } from '../../../../preload/contract/evidence.ts'
-import type { CommandSummary } from '../../../../preload/contract/history.ts'
+import type { CommandSummary, Happening } from '../../../../preload/contract/history.ts'
 import type { Invocation } from '../../../../preload/contract/invocation.ts'
 import type { ExactMoment } from '../../../../preload/contract/moment.ts'
 import { machineOf, processOf } from '../../../../preload/contract/process-id.ts'
@@ -61,6 +61,9 @@ export class Command {
   origin: CommandSummary['origin'] = 'command'
   /** What it ran, or else a description. */
   name: Invocation | string
+  /** For the cluster's own story: what continues it. */
+  topic: string | undefined
+  happenings: readonly Happening[] = []
   /** It wrote more than its description says. */
   didMore = false
   /** For a fault or an edit of a file: what the user did, as marked text that can follow "you". */
@@ -147,6 +150,7 @@ export class Command {
       changed,
       notable,
       ...(this.calls && { hasCalls: true }),
+      ...(this.happenings.length > 0 && { happenings: this.happenings }),
       components: [...this.components],
     }
     return { id, origin, title, invocation: this.invocation, machine, startedAt, rootIds, ...typed, ...outcome }

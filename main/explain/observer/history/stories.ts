@@ -7,6 +7,7 @@ import type { Span } from '../../../kernel/trace.ts'
 import type { ProgramRun, UserCommand } from '../../../node/runtime/processes/user-commands.ts'
 import { isTestedIn } from '../../../programs/shell/syntax/tested-commands.ts'
 import { Command, discoveryPath, nameOf, textMax } from './command.ts'
+import { withOccurrence, type HappeningOccurrence } from './happenings.ts'
 import { CallPaths } from './call-paths.ts'
 import type { CallTrace } from '../../../kernel/network/call-trace.ts'
 
@@ -108,11 +109,20 @@ export class Stories {
     return Object.assign(this.addOutside(title, start), { origin: 'fault' })
   }
 
-  /** The story of something that the cluster does by itself. A repetition continues it. */
-  ofCluster(title: string, now: number, withinMs: number): Command {
-    for (const command of this.#commands.values())
-      if (command.origin === 'cluster' && command.name === title && now - command.activeAt < withinMs) return command
-    return Object.assign(this.addOutside(title, now), { origin: 'cluster' })
+  /** The story of something that the cluster does by itself. A CronJob's next run, or a workload's next failure, continues it. */
+  ofCluster({ type, workload, title }: HappeningOccurrence, withinMs: number): Command {
+    const now = this.#kernel.now()
+    const topic =
+      type === 'scaled' || type === 'elected' ? undefined : `${type === 'ran' ? 'runs' : 'failures'} ${workload}`
+    const continued = topic && this.find((command) => command.topic === topic && now - command.activeAt < withinMs)
+    return continued || Object.assign(this.addOutside(title, now), { origin: 'cluster', topic })
+  }
+
+  happened(story: Command, occurrence: HappeningOccurrence): void {
+    story.happenings = withOccurrence(story.happenings, occurrence, this.#kernel.now())
+    // It may have begun with only a sign of what followed, such as a failed probe.
+    if (story.topic && !story.happenings.some(({ title }) => title === story.name)) story.name = occurrence.title
+    this.changed()
   }
 
   started(entry: Command, { line, argv: typed }: ProgramRun, tool: UserCommand): void {

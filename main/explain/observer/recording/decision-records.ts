@@ -6,6 +6,7 @@ import type { Trace } from '../../../kernel/trace.ts'
 import type { Prose } from '../../../text/marked-text.ts'
 import { isNewer, newer, nodeKey } from '../history/causes.ts'
 import type { Command } from '../history/command.ts'
+import { electionOf } from '../history/happenings.ts'
 import { handOver } from './handovers.ts'
 import type { History } from '../history/history.ts'
 import { factsOf } from '../history/record-store.ts'
@@ -70,7 +71,10 @@ export function recordDecisions(trace: Trace, history: History): () => void {
     const isOld = (isCatchingUp || isRetrying) && isSame(made.get(key), decision)
     made.delete(key)
     if (made.set(key, { saw, action }).size > madeMax) made.delete(made.keys().next().value!)
-    const command = isOld ? undefined : newer(storyOf(event, spanId), storyOfHold(decision, spanId))
+    const election = type === 'elected' ? electionOf(actor, object) : undefined
+    const caused = isOld ? undefined : newer(storyOf(event, spanId), storyOfHold(decision, spanId))
+    // A first election is part of a start. Only one that replaces a leader begins a story.
+    const command = caused ?? (election && others.length > 0 ? causes.begin(election) : undefined)
     // Nothing that is written says when a machine's wait has ended, and Helm's ends with its command.
     const isTracked = !object.startsWith('Node/') && actor !== 'helm'
     if (type === 'waits' && !(isOld && isRetrying) && (awaits.length > 0 || isFault) && isTracked) {
@@ -89,5 +93,6 @@ export function recordDecisions(trace: Trace, history: History): () => void {
     const bytes = decisionBytes + JSON.stringify([saw, action]).length + 60 * others.length
     const record = { key, process, objects: [object, ...others], facts: decision, bytes }
     history.add({ kind: 'component-decision', ...record }, spanId, { command })
+    if (election) commands.happened(command, election)
   })
 }

@@ -106,14 +106,17 @@ time.toggle: pause, freeze time, stop the clock, resume, unpause, play, freeze e
   continue running, hold on, stop everything moving, start the clock again, pause the cluster, halt the simulation,
   unfreeze, stop time, pause time, stop the simulation, freeze the cluster, resume the simulation, let it run,
   pause the clock, stop the world, take a break, stop for a moment, pause it all, continue the simulation
+time.lately: what changed in the last five minutes, what happened recently, what changed recently, recent activity,
+  what happened while I was away, history of changes, activity feed, what did the cluster do by itself,
+  list of stories, earlier stories, what just happened, what changed in the last minutes, latest changes
 time.timeline: rewind, go back in time, look at the past, history, what happened earlier, time travel, scrub back,
   replay the past, the cluster five minutes ago, what did it look like before, time slider, see earlier state,
-  when did it break, what happened while I was away, go back to before it broke, history of changes,
+  when did it break, go back to before it broke,
   rewind to when it worked, rewind the cluster, rewind time, turn back the clock, what happened a minute ago, look back,
-  jump to an earlier moment, show the timeline, what happened recently, see what happened over time,
+  jump to an earlier moment, show the timeline, see what happened over time,
   go back ten minutes, take me back in time, view the cluster in the past, what was the state earlier, travel back,
-  wind back, history of the cluster, what changed recently, scroll through time, before the outage, roll back time,
-  roll the cluster back, back to the present, return to now, back to live, what changed in the last minutes
+  wind back, history of the cluster, scroll through time, before the outage, roll back time,
+  roll the cluster back, back to the present, return to now, back to live
 time.next: next change, step forward, advance one step, skip to the next thing, what happens next, go step by step,
   jump ahead to a change, single step, one change at a time, move on a bit, forward one, next step, one step at a time
 time.previous: previous change, step back, one step backwards, back one change, the change before, rewind one step,
