@@ -1,5 +1,5 @@
 import { copyText } from './short-text.ts'
-import { folded, keyOf, minuteMs, trendMs, type Labels, type TallyKind } from './tally-kind.ts'
+import { folded, foldedValue, keyOf, minuteMs, trendMs, type Labels, type TallyKind } from './tally-kind.ts'
 
 /** The work of one second. */
 export interface Bucket {
@@ -95,6 +95,9 @@ export class TallyHistory {
   }
 
   #foldedSeries(labels: Labels): Series {
+    // A full tally comes here for each piece of work.
+    const known = this.#folded.get(keyOf(labels, this.kind.labels) + `${foldedValue}\0`.repeat(this.kind.names.length))
+    if (known) return known
     const nameless = keptLabels(folded(labels, this.kind.names), this.#allLabels)
     const hasRoom = this.#folded.size < seriesMax || this.#folded.has(keyOf(nameless, this.#allLabels))
     const kept = hasRoom ? nameless : folded(nameless, this.kind.labels)

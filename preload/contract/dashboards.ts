@@ -1,17 +1,9 @@
 import type { Prose } from '../../main/text/marked-text.ts'
 import type { ObjectDelta } from './object-delta.ts'
-import type { SentEvents } from './topics/api-server.ts'
+import type { GateName, SentEvents } from './topics/api-server.ts'
 import type { Comparison } from './topics/controllers.ts'
 
-export type StageName =
-  | 'Authentication'
-  | 'Flow control'
-  | 'Authorization'
-  | 'Mutating admission'
-  | 'Validation'
-  | 'Validating admission'
-  | 'etcd'
-  | 'Watchers'
+export type StageName = GateName | 'etcd' | 'Watchers'
 
 export interface LabelledDelta extends ObjectDelta {
   readonly label: string

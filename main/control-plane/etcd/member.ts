@@ -12,6 +12,7 @@ import { encodeBackup } from './backup.ts'
 import { checkDeleteRange, checkPut, checkRange, checkTxn, putBytes, puts, txnBytes, writes } from './checks.ts'
 import type { CommitLog } from './commit-log.ts'
 import { etcdErrors } from './errors.ts'
+import type { KeyCounts } from './key-counts.ts'
 import { crc32c } from './log/crc.ts'
 import type { SnapshotState } from './log/snapshot.ts'
 import { WatchHub } from './mvcc/watch-hub.ts'
@@ -70,7 +71,9 @@ export class EtcdMember {
   readonly state: StateMachine
   readonly hub: WatchHub
   readonly operations = new OperationLog()
-  readonly counters = { ranges: 0, puts: 0, deletes: 0, txns: 0, proposalsFailed: 0, watchEvents: 0, leasesExpired: 0 }
+  readonly counters = { ranges: 0, deletes: 0, txns: 0, proposalsFailed: 0, watchEvents: 0, leasesExpired: 0 }
+  /** Set once it serves, so that the entries which it replays are not counted again. */
+  keyCounts: KeyCounts | undefined
   pending = 0
   /** The term of the newest applied entry. */
   appliedTerm = 0
@@ -85,7 +88,10 @@ export class EtcdMember {
     this.#runtime = runtime
     this.state = new StateMachine(
       (revision) => this.header(revision),
-      (commit) => this.hub.notify(commit),
+      (commit) => {
+        this.keyCounts?.add(commit)
+        this.hub.notify(commit)
+      },
     )
     this.state.membership = { members: [options.facts], removed: [] }
     this.hub = new WatchHub({
@@ -126,6 +132,7 @@ export class EtcdMember {
   restore(snapshot: SnapshotState): void {
     this.hub.resync(this.state.store.revision)
     this.state.restore(snapshot, this.#runtime.now())
+    this.keyCounts?.forgetKeys()
     this.#applied = snapshot.index
     this.appliedTerm = snapshot.term
   }
@@ -363,8 +370,7 @@ export class EtcdMember {
   }
 
   #recordOperation({ index, term, proposal, request }: Entry, applied: Applied, revisionBefore: number): void {
-    if (proposal.type === 'put') this.counters.puts++
-    else if (proposal.type === 'deleteRange') this.counters.deletes++
+    if (proposal.type === 'deleteRange') this.counters.deletes++
     else if (proposal.type === 'txn') this.counters.txns++
     const outcome =
       applied.type === 'refused'

@@ -70,7 +70,7 @@ function metricsText({ member, log, storage: { wal } }: Replica): string {
     'Bytes of the database, without free space',
     store.sizeInUseBytes,
   )
-  metric('etcd_mvcc_put_total', 'counter', 'Puts served', counters.puts)
+  metric('etcd_mvcc_put_total', 'counter', 'Puts served', member.keyCounts?.puts ?? 0)
   metric('etcd_mvcc_range_total', 'counter', 'Range reads served', counters.ranges)
   metric('etcd_mvcc_txn_total', 'counter', 'Transactions served', counters.txns)
   metric('etcd_mvcc_delete_total', 'counter', 'Deletes served', counters.deletes)

@@ -7,6 +7,7 @@ import { ClientListener } from './client-listener.ts'
 import type { Member } from './client.ts'
 import { readDataDirectory, type DataDirectory } from './log/storage.ts'
 import type { LogDisk, LogOwner } from './log/write-ahead-log.ts'
+import { KeyCounts } from './key-counts.ts'
 import { serveMetrics } from './metrics.ts'
 import { discoverCluster, PeerTransport, type PeerOptions } from './peers.ts'
 import { SentMessages } from './raft-view.ts'
@@ -186,6 +187,7 @@ class EtcdServer implements Program {
     await replica.started
     // A lone member commits the end of its log now. Even serializable reads should see it.
     while (!replica.log.isIdle) await process.clock.sleep(0.1)
+    replica.member.keyCounts = new KeyCounts(process, replica.member.state.store)
     this.#running = { replica, peers }
     const { client, peer, metrics } = this.listeners
     this.#listen(peer, (connection) => peers.accept(connection))

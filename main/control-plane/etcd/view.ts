@@ -25,6 +25,7 @@ export function etcdView({ replica, sent, connections }: ServerFacts): () => Etc
       revision: store.revision,
       compactRevision: store.compactRevision,
       keys: store.keyCount,
+      kinds: member.keyCounts?.kinds() ?? [],
       dbSizeBytes: store.sizeBytes,
       dbSizeInUseBytes: store.sizeInUseBytes,
       quotaBytes: member.options.quotaBytes,

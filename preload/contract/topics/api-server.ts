@@ -1,3 +1,25 @@
+import { tallyKind } from '../tally.ts'
+
+/** In the order in which a request passes them. */
+export type GateName =
+  'Authentication' | 'Flow control' | 'Authorization' | 'Mutating admission' | 'Validation' | 'Validating admission'
+
+/**
+ * Finished requests, with their duration in ms. The labels up to `code` are upstream's, so `verb` is such as LIST, POST
+ * or APPLY. `sender` is `user`, `kubelet`, `controllers` or '', and `gate` is the one that refused the request, or ''.
+ * `within` is the namespace, or the first part of a path that is not a resource's. `cause` is the gate again,
+ * for the sentence that explains a refusal, which a lesson can withhold.
+ */
+export const requestTally = tallyKind({
+  id: 'api-requests',
+  labels: ['verb', 'group', 'version', 'resource', 'subresource', 'scope', 'dryRun', 'code', 'sender', 'gate'],
+  names: ['client', 'within', 'cause'],
+  bounds: [
+    5, 25, 50, 100, 200, 400, 600, 800, 1000, 1250, 1500, 2000, 3000, 4000, 5000, 6000, 8000, 10_000, 15_000, 20_000,
+    30_000, 45_000, 60_000,
+  ],
+})
+
 export interface RequestsView {
   /** Oldest first. */
   readonly recent: readonly LoggedRequest[]
@@ -28,6 +50,7 @@ export interface LoggedRequest {
   readonly version: string
   readonly resource: string
   readonly subresource: string
+  readonly namespace: string
   readonly scope: '' | 'cluster' | 'namespace' | 'resource'
   readonly agent: string
   readonly source: string
@@ -42,8 +65,7 @@ export interface LoggedRequest {
   code: number
   /** Virtual ms; undefined while the request is in flight. */
   durationMs: number | undefined
-  /** The admission phase that rejected it. */
-  rejectedBy?: 'admit' | 'validate' | undefined
+  refusedAt?: GateName | undefined
 }
 
 /** A priority level as the window shows it: the same numbers as `/metrics`. */

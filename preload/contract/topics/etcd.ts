@@ -1,3 +1,19 @@
+import { tallyKind } from '../tally.ts'
+
+/**
+ * The changes to keys that a member applied, with the bytes that each added to the database. `change` is `created`,
+ * `updated` or `deleted`. One revision can change many keys, and `revision` is `new` only for the first of them.
+ */
+export const keyWriteTally = tallyKind({ id: 'etcd-writes', labels: ['kind', 'change', 'revision'], names: ['key'] })
+
+/** The present keys of one kind, with the bytes of their newest versions. */
+export interface KindUsage {
+  /** A storage prefix, such as `pods` or `services/specs`. It is '' for the keys outside `/registry/`. */
+  readonly kind: string
+  readonly keys: number
+  readonly bytes: number
+}
+
 export interface EtcdView {
   readonly name: string
   readonly memberId: string
@@ -13,6 +29,8 @@ export interface EtcdView {
   readonly revision: number
   readonly compactRevision: number
   readonly keys: number
+  /** Largest first. */
+  readonly kinds: readonly KindUsage[]
   readonly dbSizeBytes: number
   readonly dbSizeInUseBytes: number
   readonly quotaBytes: number

@@ -60,7 +60,7 @@ function chooseOther(item: WorkItem, close: () => void): void {
         <ShortName
           v-if="each.facts.summary.isUsers && each.facts.summary.name"
           :name="each.facts.summary.name"
-          :style="{ '--least': `${Math.min(8, each.facts.summary.name.length)}ch` }"
+          :style="{ '--least': `${Math.min(14, each.facts.summary.name.length)}ch` }"
       /></span>
     </button>
     <MoreItems v-slot="{ close }" :count="rest.length" label="Other requests">
@@ -87,10 +87,14 @@ function chooseOther(item: WorkItem, close: () => void): void {
 .muted b {
   font-weight: 400;
 }
+/* A name with too little room wraps out of sight. */
 .request {
   display: flex;
+  flex-wrap: wrap;
   grid-column: span 2;
   gap: 0.6em;
+  height: 1lh;
+  overflow: clip;
 }
 .request > :last-child:not(:first-child) {
   flex: 1 1 var(--least);

@@ -13,6 +13,8 @@ defineProps<{
   left: boolean
   chosen: boolean
   isAtRest: boolean
+  /** It refused a request in the last minute. */
+  isRefusing: boolean
 }>()
 const diagnosis = useDiagnosisVisibility()
 </script>
@@ -20,7 +22,7 @@ const diagnosis = useDiagnosisVisibility()
 <template>
   <button
     class="gate"
-    :class="isAtRest ? 'at-rest' : [arrived ? stage.outcome : 'skipped', { arrived, left }]"
+    :class="isAtRest ? ['at-rest', { refusing: isRefusing }] : [arrived ? stage.outcome : 'skipped', { arrived, left }]"
     :aria-pressed="chosen && !diagnosis.awaitsPrediction"
     :data-part="stage.name.toLowerCase().replace(' ', '-')"
     :title="isAtRest ? undefined : `${capitalized(stages[stage.name].action)}: ${stage.summary}`"
@@ -42,7 +44,7 @@ const diagnosis = useDiagnosisVisibility()
 <style scoped>
 .gate {
   display: grid;
-  grid-template-rows: calc(var(--above) + var(--question)) var(--track) 35px;
+  grid-template-rows: calc(var(--above) + var(--question)) var(--track) var(--result, 35px);
   grid-template-columns: minmax(min-content, 1fr);
   border-radius: var(--radius) var(--radius) 0 0;
   text-align: center;
@@ -72,15 +74,16 @@ const diagnosis = useDiagnosisVisibility()
   contain: inline-size;
 }
 .track {
-  --in: var(--hairline-strong);
-  --out: var(--hairline-strong);
+  --in: var(--flow-colour, var(--hairline-strong));
+  --out: var(--in);
   position: relative;
   display: grid;
   place-items: center;
-  background: linear-gradient(to right, var(--in) 50%, var(--out) 50%) center / 100% 2px no-repeat;
+  background: linear-gradient(to right, var(--in) 50%, var(--out) 50%) center / 100% var(--band, 2px) no-repeat;
 }
 .arrived .track {
   --in: var(--accent);
+  --out: var(--hairline-strong);
 }
 .left .track {
   --out: var(--accent);
@@ -104,6 +107,9 @@ const diagnosis = useDiagnosisVisibility()
 .at-rest .post,
 .passed .post {
   color: var(--text-second);
+}
+.refusing .post {
+  color: var(--danger);
 }
 .failed .post {
   border-radius: 3px;
@@ -131,7 +137,7 @@ const diagnosis = useDiagnosisVisibility()
   font-weight: 700;
 }
 .result {
-  display: -webkit-box;
+  display: var(--result-display, -webkit-box);
   align-self: start;
   padding: 0 3px;
   overflow: hidden;

@@ -54,11 +54,11 @@ const vitals = computed(() => {
 const refusals = computed(() => {
   const { recent = [], priorityLevels = [] } = view.value ?? {}
   const stages = {
-    Unauthorized: 401,
-    Forbidden: 403,
-    'Denied (mutating)': 'admit',
-    Invalid: 422,
-    'Denied (validating)': 'validate',
+    Unauthorized: 'Authentication',
+    Forbidden: 'Authorization',
+    'Denied (mutating)': 'Mutating admission',
+    Invalid: 'Validation',
+    'Denied (validating)': 'Validating admission',
     Conflicts: 409,
   } as const
   const hint = `Among the last ${recent.length} requests`

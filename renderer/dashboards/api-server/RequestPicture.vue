@@ -2,6 +2,7 @@
 import { Database, Radio } from '@lucide/vue'
 import { computed, ref, watch } from 'vue'
 import type { StageName } from '../../../preload/contract/dashboards.ts'
+import { requestTally, type GateName } from '../../../preload/contract/topics/api-server.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import { viewedAt } from '../../shared/bridge/past.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
@@ -10,8 +11,13 @@ import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { machineOf } from '../../../preload/contract/process-id.ts'
 import { code, prose } from '../../../main/text/marked-text.ts'
+import { counted } from '../../../main/text/number.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 import { useTopic } from '../../shared/stores/topic.ts'
+import CountButton from '../now/CountButton.vue'
+import { flowWidth, periodText } from '../now/counts.ts'
+import { useSteadyOrder } from '../now/steady-order.ts'
+import { useTally } from '../now/use-tally.ts'
 import MarkedText from '../picture/MarkedText.vue'
 import { useMenuSection } from '../picture/menu-sections.ts'
 import PictureCard from '../picture/PictureCard.vue'
@@ -20,10 +26,14 @@ import { useOutage } from '../picture/use-outage.ts'
 import { usePlayback } from '../picture/use-playback.ts'
 import { fitting } from '../picture/use-size.ts'
 import type { Wire } from '../picture/wire.ts'
+import BusyClients from './BusyClients.vue'
 import ClientColumn from './ClientColumn.vue'
 import { clientLines } from './connected-clients.ts'
-import ConnectedClients from './ConnectedClients.vue'
+import { countsSentence, describeRequest } from './count-text.ts'
 import GateColumn from './GateColumn.vue'
+import LastMinute from './LastMinute.vue'
+import { isHeartbeatRow, requestCounts, type RequestGroup } from './request-counts.ts'
+import RequestFlow from './RequestFlow.vue'
 import { endedSender, failedStage, gatesText, requestSentence, requestSteps, visitedStages } from './request-text.ts'
 import { hasFailed, wasDeletedLater } from './shown-requests.ts'
 import StageNote from './StageNote.vue'
@@ -64,6 +74,20 @@ const watching = computed(() => {
 })
 const connected = computed(() => clientLines(watching.value))
 const podWatchers = computed(() => clientLines(watching.value.filter(({ watchesPods }) => watchesPods)))
+const isNow = computed(() => isAtRest.value && !subject.awaitsCommand)
+const minute = useTally(requestTally, () => (isNow.value ? { place: props.instance.processId } : undefined))
+const counts = computed(() => minute.value && requestCounts(minute.value))
+const clients = useSteadyOrder(() => counts.value?.clients ?? [])
+const widthOf = ({ count }: RequestGroup): number => flowWidth(count, counts.value?.all.count ?? 0)
+const bands = computed(
+  () =>
+    counts.value && {
+      '--flow-colour': 'color-mix(in srgb, var(--traffic-user) 50%, var(--depth-2))',
+      '--all-width': `${1.5 * widthOf(counts.value.all)}px`,
+      '--read-width': `${widthOf(counts.value.reads)}px`,
+      '--write-width': `${widthOf(counts.value.writes)}px`,
+    },
+)
 /** A story's step stays at its own moment. */
 const ending = computed(() =>
   record.value && !subject.isOpen && wasDeletedLater(record.value, props.requests.listed)
@@ -78,9 +102,8 @@ const sentence = computed(() => {
   if (props.instance.state === 'down') return `This API server ${tense('is', 'was')} not running.`
   if (shown) return prose`The request went to the API server on ${code(machineOf(shown.process))}, and not to this one.`
   if (etcdFault.value) return `The API server ${tense('cannot', 'could not')} use etcd to store changes.`
-  if (!isAvailable('observe.topic')) return 'The history does not record which clients were connected.'
-  if (connected.value.length > 0) return 'These clients are connected, and watch for changes.'
-  return watchers.state.value === 'live' ? 'No client watches for changes.' : 'The gates wait for a request.'
+  if (!minute.value) return 'Loading…'
+  return counts.value ? countsSentence(counts.value, periodText(minute.value)) : 'No count is kept for this minute.'
 })
 
 const playback = usePlayback(
@@ -93,6 +116,7 @@ const current = computed(() =>
   detail.value && playback.step ? visitedStages(detail.value)[playback.step - 1] : undefined,
 )
 const [etcdIndex, watchersIndex] = [6, 7]
+const gateNames = idleStages.slice(0, etcdIndex).map(({ name }) => name as GateName)
 /** The index of the last stage on the lit track. */
 const reach = computed(() => {
   if (!detail.value) return -1
@@ -128,7 +152,13 @@ const wires = computed((): Wire[] => {
   const receivers = detail.value?.events?.last ?? detail.value?.watchers ?? podWatchers.value
   const reachesEtcd = isStored.value || (reach.value === etcdIndex && failed.value !== undefined)
   return [
-    ...connected.value.map((_, index) => ({ from: `client ${index}`, to: 'entry', plain: true })),
+    ...clients.value.map((client): Wire => ({
+      from: `client ${client.key}`,
+      to: 'entry',
+      plain: true,
+      tone: client.rows.every(isHeartbeatRow) ? 'quiet' : 'flow',
+      width: widthOf(client),
+    })),
     ...props.requests.listed
       .filter(({ key }) => key !== record.value?.key)
       .map(({ key }) => ({ from: `client ${key}`, to: 'entry', plain: true })),
@@ -137,6 +167,7 @@ const wires = computed((): Wire[] => {
       from: 'exit',
       to: 'etcd',
       ...stage(etcdIndex, reachesEtcd),
+      ...(counts.value && !etcdFault.value && { tone: 'flow', width: widthOf(counts.value.writes), plain: true }),
       ...(etcdFault.value && !isStored.value && { tone: 'failed' }),
     },
     { from: 'exit', to: 'relay', tone: detail.value?.error ? 'failed' : 'accent' },
@@ -162,7 +193,7 @@ const mark = computed(() => {
   >
     <template #caption><MarkedText :text="sentence" /></template>
     <template #default="{ width, height }">
-      <div class="layout">
+      <div class="layout" :class="{ now: isNow }" :style="bands">
         <ClientColumn
           v-if="record"
           :requests="requests.listed"
@@ -170,7 +201,12 @@ const mark = computed(() => {
           :rows="width > 1060 ? fitting(height - 62, 45) : 3"
           @choose="requests.pick"
         />
-        <ConnectedClients v-else :names="connected" :rows="width > 1060 ? fitting(height - 62, 32) : 3" />
+        <BusyClients
+          v-else
+          :clients="minute && !counts ? undefined : clients"
+          :watching="connected"
+          :rows="width > 900 ? fitting(height - 88, 48) : Math.min(3, fitting(width - 200, 160))"
+        />
         <div class="server">
           <i class="port entry" data-anchor="entry" /><i class="port exit" data-anchor="exit" />
           <div class="gates" role="group" aria-label="Gates" data-part="gates">
@@ -183,9 +219,11 @@ const mark = computed(() => {
               :left="index < reach || isRelayed"
               :chosen="stage === noted && (!notedError || stage === failed)"
               :is-at-rest="!detail"
+              :is-refusing="counts?.gates.some(({ key }) => key === stage.name) === true"
               @click="asked = stage.name"
             />
           </div>
+          <RequestFlow v-if="counts" :counts="counts" :gates="gateNames" />
           <StageNote v-if="noted" :stage="noted" :error="notedError" />
           <p v-else class="note idle" data-part="reason">
             {{ detail && gatesText(detail) }}
@@ -213,12 +251,21 @@ const mark = computed(() => {
             <b><Database :size="18" /> etcd</b>
             <b v-if="etcdFault" class="error">{{ etcdFault }}</b>
             <span v-if="etcdFault">{{ tense('Nothing can be stored now', 'Nothing could be stored') }}</span>
-            <span v-else-if="!detail" class="second">Stores each change</span>
+            <span v-else-if="!detail" class="second" :class="{ stores: counts }">Stores each change</span>
             <span v-else-if="detail && isStored" class="fact key"
               ><template v-for="(part, at) in detail.key.split(/(?<=.\/)/)" :key="at">{{ part }}<wbr /></template
             ></span>
             <span v-else class="second">{{ failed?.name === 'etcd' ? failed.summary : 'Nothing written' }}</span>
           </button>
+          <CountButton
+            v-if="counts && !etcdFault"
+            class="writes"
+            data-part="counts"
+            :group="counts.writes"
+            label="Writes"
+            :text="counted(counts.writes.count, 'write')"
+            :describe="describeRequest"
+          />
           <div v-if="detail && isRelayed" class="relay" role="group" aria-label="Relay">
             <h2 class="heading">Relayed to</h2>
             <p class="tile" :class="hasFailed(detail) ? 'broken' : 'lit'" data-anchor="relay">
@@ -230,6 +277,7 @@ const mark = computed(() => {
           </div>
           <WatcherList v-else :detail="detail" :is-reached="reach === watchersIndex" :of-pods="podWatchers" />
         </div>
+        <LastMinute v-if="minute" :view="minute" :counts="counts" />
       </div>
     </template>
   </PictureCard>
@@ -363,20 +411,87 @@ i {
   }
 }
 @container picture (max-width: 1060px) {
-  .layout {
+  .layout:not(.now) {
     --above: 35px;
     --question: 12px;
     --track: clamp(34px, 100cqh - 244px, 100px);
     grid-template: auto 1fr / minmax(480px, 1fr) minmax(90px, 20%);
     column-gap: 20px;
   }
-  .entry {
+  .layout:not(.now) .entry {
     display: none;
+  }
+}
+/* Without a request, the gates leave room for the last minute's counts. */
+.layout.now {
+  --track: clamp(44px, 100cqh - 330px, 100px);
+  --foot: 52px;
+  --result: 24px;
+  --result-display: none;
+  grid-template-rows: auto minmax(0, 1fr);
+  row-gap: 10px;
+}
+.now .server {
+  grid-template-rows: auto var(--foot);
+}
+.now .note {
+  justify-self: start;
+  width: calc(50% + 20px);
+  margin-bottom: 4px;
+}
+.now .gate:nth-child(-n + 3) {
+  --band: var(--all-width);
+}
+.now .gate:nth-child(n + 4) {
+  --band: var(--write-width);
+}
+.now .behind {
+  position: relative;
+  grid-area: 1 / 3 / -1;
+}
+/* A button cannot stand inside etcd's, so it lies over the room that is left there. */
+.writes {
+  position: absolute;
+  top: calc(var(--axis) + 14px);
+  align-self: center;
+}
+.stores {
+  margin-bottom: 20px;
+}
+.now .cache {
+  gap: 0;
+  padding-block: 4px;
+}
+.now .cache svg {
+  display: none;
+}
+@container picture (max-width: 1160px) {
+  .layout.now {
+    grid-template-columns: 200px minmax(0, 1fr) 176px;
+  }
+}
+@container picture (max-width: 1060px) {
+  .layout.now {
+    --above: 35px;
+    --question: 0px;
+    --question-display: none;
+    column-gap: 20px;
+  }
+}
+@container picture (max-width: 900px) {
+  .layout.now {
+    grid-template: auto auto minmax(0, 1fr) / minmax(460px, 1fr) minmax(130px, 24%);
+  }
+  .now .entry {
+    display: none;
+  }
+  .now .behind {
+    grid-area: 2 / 2 / -1;
   }
 }
 /* A gate is narrower than its question. */
 @container picture (max-width: 860px) {
-  .layout {
+  .layout:not(.now) {
     --question: 0px;
     --question-display: none;
   }

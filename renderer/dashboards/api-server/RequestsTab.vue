@@ -12,8 +12,9 @@ import Panel from '../../shared/design/Panel.vue'
 import TabRow from '../../shared/design/TabRow.vue'
 import { countText } from '../../../main/text/number.ts'
 import { clockText, durationText } from '../../../main/text/time.ts'
+import type { Repeated } from '../now/repeats.ts'
 import PriorityLevels from './PriorityLevels.vue'
-import { filterRequests, type RequestFilter } from './requests.ts'
+import { filterRequests, requestLines, type RequestFilter } from './requests.ts'
 
 const props = defineProps<{ processId: string | undefined; hasPeers: boolean }>()
 const navigation = useNavigation()
@@ -21,7 +22,7 @@ const { value: view } = useTopic(() => props.processId, 'requests')
 
 const filter = ref<RequestFilter>({ text: '', heartbeats: false, watches: false, userOnly: false })
 const pausedLog = shallowRef<readonly LoggedRequest[]>()
-const rows = computed(() => filterRequests(pausedLog.value ?? view.value?.recent ?? [], filter.value).reverse())
+const rows = computed(() => requestLines(filterRequests(pausedLog.value ?? view.value?.recent ?? [], filter.value)))
 
 const sides = ['Top requests', 'Priority', 'Admission'] as const
 const side = ref<string>('Top requests')
@@ -49,8 +50,15 @@ const topRequests = computed(() =>
     .map((count) => ({ label: `${count.verb} ${count.resource}`, value: count.count })),
 )
 
-const columns: readonly DataColumn<LoggedRequest>[] = [
+const columns: readonly DataColumn<Repeated<LoggedRequest>>[] = [
   { title: 'Time', text: (row) => clockText(row.startedAt, 3), sort: (row) => row.id, tone: () => 'quiet' },
+  {
+    title: 'Count',
+    hint: 'How often the log has this request. The row shows the newest.',
+    text: (row) => countText(row.times),
+    sort: (row) => row.times,
+    align: 'right',
+  },
   { title: 'Verb', text: (row) => row.verb || row.method.toLowerCase() },
   { title: 'Path', text: (row) => row.path, grows: true },
   {
@@ -118,7 +126,7 @@ function set(change: Partial<RequestFilter>): void {
         label="Requests"
         :columns="columns"
         :rows="rows"
-        :row-key="(row) => String(row.id)"
+        :row-key="(row) => row.likeness"
         @choose="(row) => navigation.adjust({ path: [String(row.spanId)] })"
       >
         <template #empty

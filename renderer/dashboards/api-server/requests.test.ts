@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { LoggedRequest } from '../../../preload/contract/topics/api-server.ts'
-import { filterRequests, isHeartbeat, latency, requestRate } from './requests.ts'
+import { filterRequests, isHeartbeat, latency, requestRate, requestLines } from './requests.ts'
 import type { RequestDetail } from '../../../preload/contract/dashboards.ts'
 import { requestSteps } from './request-text.ts'
 
@@ -12,6 +12,7 @@ const request = (change: Partial<LoggedRequest>): LoggedRequest => ({
   verb: 'list',
   resource: 'pods',
   subresource: '',
+  namespace: '',
   agent: 'kubectl',
   source: '',
   startedAt: 0,
@@ -37,6 +38,14 @@ it('filters out heartbeats, watches and system requests as selected', () => {
   expect(ids({ userOnly: true, heartbeats: false, watches: false })).toEqual([1])
   expect(ids({ text: 'SCHEDULER' })).toEqual([4])
   expect(isHeartbeat(log[1]!)).toBe(true)
+})
+
+it('counts the repeats of a request on its newest', () => {
+  const log = [request({ id: 1 }), request({ id: 2, code: 403 }), request({ id: 3 })]
+  expect(requestLines(log)).toMatchObject([
+    { id: 3, times: 2 },
+    { id: 2, times: 1 },
+  ])
 })
 
 it('computes the request rate and latency percentiles from the log', () => {

@@ -1,4 +1,5 @@
-import type { AdmissionPluginView, LoggedRequest } from '../../../preload/contract/topics/api-server.ts'
+import type { GateName, LoggedRequest } from '../../../preload/contract/topics/api-server.ts'
+import { withRepeats, type Repeated } from '../now/repeats.ts'
 
 export interface RequestFilter {
   readonly text: string
@@ -9,7 +10,7 @@ export interface RequestFilter {
   readonly userOnly: boolean
 }
 
-export function isHeartbeat(request: LoggedRequest): boolean {
+export function isHeartbeat(request: Pick<LoggedRequest, 'resource' | 'subresource' | 'path'>): boolean {
   return (
     request.resource === 'leases' ||
     (request.resource === 'nodes' && request.subresource === 'status') ||
@@ -29,6 +30,18 @@ export function filterRequests(requests: readonly LoggedRequest[], filter: Reque
     )
   })
 }
+
+/** Counts the requests that differ only in their time on the newest of them. The log is oldest first, and the result is not. */
+export const requestLines = (log: readonly LoggedRequest[]): Repeated<LoggedRequest>[] =>
+  withRepeats(log.toReversed(), ({ method, path, code, user, agent, byUser, durationMs }) => [
+    method,
+    path,
+    code,
+    user,
+    agent,
+    byUser,
+    durationMs === undefined,
+  ])
 
 const rateWindowMs = 10_000
 
@@ -50,7 +63,7 @@ export function latency(requests: readonly LoggedRequest[], share: number): numb
   return durations.length === 0 ? 0 : durations[Math.min(durations.length - 1, Math.floor(durations.length * share))]!
 }
 
-/** Counts the failures of one stage. Admission reuses other stages' status codes, so it is counted by phase. */
-export function failureCount(requests: readonly LoggedRequest[], stage: number | AdmissionPluginView['type']): number {
-  return requests.filter(({ rejectedBy, code }) => (rejectedBy ?? code) === stage).length
+/** Counts one gate's refusals, or the requests that passed every gate and then failed with a status code. */
+export function failureCount(requests: readonly LoggedRequest[], stage: GateName | number): number {
+  return requests.filter(({ refusedAt, code }) => (refusedAt ?? code) === stage).length
 }

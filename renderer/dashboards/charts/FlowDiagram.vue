@@ -31,7 +31,7 @@ defineProps<{ label: string; steps: readonly FlowStep[] }>()
 }
 ol {
   display: grid;
-  grid-template-columns: repeat(auto-fit, minmax(86px, 1fr));
+  grid-template-columns: repeat(auto-fit, minmax(104px, 1fr));
   row-gap: var(--space-2);
   margin: 0;
   padding: 0;

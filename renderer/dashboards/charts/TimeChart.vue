@@ -7,6 +7,7 @@ import type { MetricSample } from '../../../preload/contract/dashboards.ts'
 import { useSettings } from '../../shared/stores/settings.ts'
 import { bytesText, rateText, shortCount } from '../../../main/text/number.ts'
 import { clockText } from '../../../main/text/time.ts'
+import { scaleTop } from './scale.ts'
 import { pointsOf, type Chart } from './series.ts'
 
 const props = defineProps<{ chart: Chart; samples: readonly MetricSample[] }>()
@@ -15,6 +16,16 @@ const host = useTemplateRef('host')
 const hovered = ref<number>()
 const points = computed(() => props.chart.series.map((series) => pointsOf(props.samples, series)))
 const data = computed<uPlot.AlignedData>(() => [props.samples.map(({ time }) => time), ...points.value])
+const peak = computed(() => Math.max(0, ...points.value.flat().map((value) => value ?? 0)))
+/** A gauge always fits, and a rate's brief spike may leave the chart. */
+const top = computed(() => {
+  if (!props.chart.series.every(({ rate }) => rate)) return ceiling(peak.value)
+  const highest = props.samples.map((_, index) => {
+    const values = points.value.flatMap((series) => series[index] ?? [])
+    return values.length > 0 ? Math.max(...values) : null
+  })
+  return ceiling(scaleTop(highest))
+})
 const dashes = [[], [5, 3], [2, 2]]
 const colorOf = (index: number): string =>
   props.chart.series[index]?.failure ? '--danger' : ['--traffic-read', '--accent', '--traffic-storage'][index]!
@@ -53,7 +64,7 @@ function resize(): void {
       padding: [8, 22, 0, 0],
       legend: { show: false },
       cursor: { y: false, drag: { x: false }, points: { show: false } },
-      scales: { y: { range: (_plot, _min, max) => [0, ceiling(max ?? 0)] } },
+      scales: { y: { range: () => [0, top.value] } },
       axes: [
         {
           ...axis,
@@ -110,6 +121,9 @@ onBeforeUnmount(() => plot?.destroy())
         </svg>
         {{ series.label }} <span class="fact">{{ format(points[index]!.at(hovered ?? -1)) }}</span>
       </span>
+      <span v-if="peak > top" class="third" title="A brief spike is higher than the chart"
+        >peak {{ format(peak) }}</span
+      >
     </figcaption>
     <div ref="host" class="plot" :class="{ empty: samples.length < 2 }" aria-hidden="true" />
     <p v-if="samples.length < 2" class="third">No samples yet</p>

@@ -3,7 +3,7 @@ import { Database } from '@lucide/vue'
 import { computed, ref, watch } from 'vue'
 import { counted } from '../../../main/text/number.ts'
 import type { ChangedKey, KeyVersion } from '../../../preload/contract/history.ts'
-import type { EtcdView } from '../../../preload/contract/topics/etcd.ts'
+import { keyWriteTally, type EtcdView } from '../../../preload/contract/topics/etcd.ts'
 import type { Prose } from '../../../main/text/marked-text.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import { viewedAt } from '../../shared/bridge/past.ts'
@@ -14,12 +14,16 @@ import { useSubject } from '../../shared/stores/subject.ts'
 import { useTime } from '../../shared/stores/time.ts'
 import { useWork } from '../../shared/stores/work.ts'
 import type { InstanceChoice } from '../frame/use-instance.ts'
+import { flowWidth, periodText } from '../now/counts.ts'
+import { useSteadyOrder } from '../now/steady-order.ts'
+import { useTally } from '../now/use-tally.ts'
 import MarkedText from '../picture/MarkedText.vue'
 import PictureCard from '../picture/PictureCard.vue'
 import { usePlayback } from '../picture/use-playback.ts'
 import { fitting } from '../picture/use-size.ts'
 import type { Wire } from '../picture/wire.ts'
 import ChangedKeys from './ChangedKeys.vue'
+import EtcdNow from './EtcdNow.vue'
 import HeldKeys from './HeldKeys.vue'
 import KeyValue from './KeyValue.vue'
 import KeyVersions from './KeyVersions.vue'
@@ -28,6 +32,7 @@ import { presentRows, recordedRows, roleOf, type MemberColumn } from './members.
 import { areMembersNews, decisionSentence, membersSentence, storedText } from './members-news.ts'
 import RaftLog from './RaftLog.vue'
 import { useShownKeys } from './use-shown-keys.ts'
+import { isHeartbeatKind, revisionTrend, writeCounts, writesSentence } from './write-counts.ts'
 import { heldSentence, keySentence, leaderText, writeSentence, writeSteps } from './write-text.ts'
 
 const props = defineProps<{
@@ -47,7 +52,15 @@ const player = usePlayer()
 const subject = useSubject()
 const time = useTime()
 const work = useWork()
-const keys = useShownKeys()
+const pointedAt = computed(() => lesson.state?.page?.highlight ?? lesson.state?.page?.parts ?? '')
+const isLessonOnKeys = computed(() => /\b(keys|value|revision)\b/.test(pointedAt.value))
+/** The user has asked for the held keys in place of the last minute's counts. */
+const wantsKeys = ref(false)
+const keys = useShownKeys(() => wantsKeys.value || isLessonOnKeys.value)
+watch(
+  () => keys.part.position,
+  () => (wantsKeys.value = false),
+)
 const isLive = computed(() => isAvailable('observe.topic'))
 
 /** The user's choice between the keys and the members, until there is news of either. */
@@ -76,11 +89,17 @@ const showsMembers = computed(() => {
   if (playback.step !== undefined) return !playback.reached(3) || !chosen.value?.key
   if (decision.value) return true
   if (wantsMembers.value !== undefined) return wantsMembers.value
-  const { highlight, parts } = lesson.state?.page ?? {}
-  if (/\b(log|members|quorum|commit)\b/.test(highlight ?? parts ?? '')) return true
+  if (/\b(log|members|quorum|commit)\b/.test(pointedAt.value)) return true
   if (player.step?.component === 'etcd' && player.step.type !== 'committed') return true
   return chosen.value?.key === '' || hasMembersNews.value
 })
+
+const isNow = computed(() => keys.isClosed && !showsMembers.value)
+const minute = useTally(keyWriteTally, () =>
+  isNow.value && source.value ? { place: source.value.processId, trendOf: revisionTrend } : undefined,
+)
+const counts = computed(() => minute.value && writeCounts(minute.value))
+const busiest = useSteadyOrder(() => counts.value?.keys.slice(0, 20) ?? [])
 
 function workSentence({ facts }: WriteRecord): Prose {
   const { changed, list, isAsked } = keys
@@ -96,6 +115,10 @@ const sentence = computed(() => {
   if (decision.value) return decisionSentence(decision.value)
   if (write.value) return workSentence(write.value)
   if (keys.isLoading) return 'Loading…'
+  if (isNow.value && (!isLive.value || props.members.some(({ view }) => view))) {
+    if (!minute.value) return 'Loading…'
+    return counts.value ? writesSentence(counts.value, periodText(minute.value)) : 'No count is kept for this minute.'
+  }
   if (!isLive.value)
     return keys.list.changedCount > 0 ? 'These keys had changed last.' : 'The history has no write until this time.'
   if (showsMembers.value || props.members.every(({ view }) => !view)) return membersSentence(props.members)
@@ -116,6 +139,11 @@ function chooseVersion({ write: made, revision }: KeyVersion): void {
   const { key, versions } = keys.list.opened!
   const isPresent = keys.isStanding && revision === versions.at(-1)?.revision
   openKey(key, isPresent ? undefined : revision, isPresent ? undefined : made?.record)
+}
+function showKeys(isWanted: boolean): void {
+  wantsKeys.value = isWanted
+  wantsMembers.value = false
+  keys.close()
 }
 function switchSide(): void {
   const next = !showsMembers.value
@@ -161,9 +189,16 @@ function entriesIn(width: number, height: number): LogEntry[] {
   return [...committed, ...proposed.filter(({ index }) => index > (committed.at(-1)?.index ?? 0))]
 }
 
-const wires = computed((): Wire[] =>
-  showsMembers.value ? [] : [{ from: 'key', to: 'value', tone: 'accent', straight: true }],
-)
+const wires = computed((): Wire[] => {
+  if (!isNow.value) return showsMembers.value ? [] : [{ from: 'key', to: 'value', tone: 'accent', straight: true }]
+  return busiest.value.map(({ key, count, rows: [row] }) => ({
+    from: `written ${key}`,
+    to: `kind ${row!.labels.kind}`,
+    tone: isHeartbeatKind(row!.labels.kind) ? 'quiet' : 'flow',
+    width: flowWidth(count, counts.value?.all.count ?? 0),
+    plain: true,
+  }))
+})
 </script>
 
 <template>
@@ -188,6 +223,17 @@ const wires = computed((): Wire[] =>
           :playback="playback"
           @choose="chooseEntry"
         />
+        <template v-else-if="isNow">
+          <EtcdNow
+            v-if="minute"
+            :view="minute"
+            :counts="counts"
+            :busiest="busiest.slice(0, fitting(height - (width > 900 ? 92 : 260), 48) + (width > 900 ? 0 : 1))"
+            :member="isLive ? view : undefined"
+            :kind-rows="Math.max(5, fitting(height - (width > 900 ? 82 : 220), 26))"
+            @choose="openKey"
+          />
+        </template>
         <div v-else-if="!showsMembers" class="store">
           <HeldKeys
             v-if="keys.list.held"
@@ -228,9 +274,16 @@ const wires = computed((): Wire[] =>
             <span data-part="explanation">{{ quorumText }}</span>
             <b v-if="view?.alarms.length" class="error"> Alarm {{ view.alarms.join(', ') }}: writes are refused.</b>
           </p>
-          <button v-if="playback.step === undefined && !(decision && subject.isOpen)" class="link" @click="switchSide">
-            {{ showsMembers ? 'Keys and values' : 'Members and log' }}
-          </button>
+          <template v-if="playback.step === undefined && !(decision && subject.isOpen)">
+            <template v-if="!keys.part.hasSubject && !isLessonOnKeys">
+              <button v-if="!isNow" class="link" @click="showKeys(false)">Last minute</button>
+              <button v-if="isNow || showsMembers" class="link" @click="showKeys(true)">Keys and values</button>
+              <button v-if="!showsMembers" class="link" @click="switchSide">Members and log</button>
+            </template>
+            <button v-else class="link" @click="switchSide">
+              {{ showsMembers ? 'Keys and values' : 'Members and log' }}
+            </button>
+          </template>
         </div>
       </div>
     </template>

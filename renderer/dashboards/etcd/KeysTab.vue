@@ -8,8 +8,10 @@ import Panel from '../../shared/design/Panel.vue'
 import Sparkline from '../../shared/design/Sparkline.vue'
 import VitalRow from '../../shared/design/VitalRow.vue'
 import { bytesText, counted, countText } from '../../../main/text/number.ts'
-import { clockText, durationText } from '../../../main/text/time.ts'
+import { durationText } from '../../../main/text/time.ts'
+import { withRepeats, type Repeated } from '../now/repeats.ts'
 import KeyBrowser from './KeyBrowser.vue'
+import { effectOf } from './write-text.ts'
 
 const props = defineProps<{ view: EtcdView }>()
 const [routed = '/registry/'] = useNavigation().place.path
@@ -48,16 +50,13 @@ const vitals = computed(() => {
     },
   ]
 })
-const columns: readonly DataColumn<EtcdOperation>[] = [
-  { title: 'Time', text: (row) => clockText(row.time), tone: () => 'quiet' },
-  { title: 'Op', text: (row) => row.type },
-  { title: 'Key', text: (row) => row.key, grows: true },
-  { title: 'Rev', text: (row) => String(row.revision), sort: (row) => row.revision, align: 'right' },
-  {
-    title: 'Outcome',
-    text: (row) => row.outcome,
-    tone: (row) => (/fail|error/i.test(row.outcome) ? 'failed' : 'quiet'),
-  },
+const resultOf = (row: EtcdOperation): string => (row.outcome === 'ok' ? effectOf(row) : row.outcome)
+const operations = computed(() => withRepeats(props.view.operations, (row) => [row.key, resultOf(row)]))
+const columns: readonly DataColumn<Repeated<EtcdOperation>>[] = [
+  { title: 'Rev', text: (row) => String(row.revision), sort: (row) => row.revision, tone: () => 'quiet' },
+  { title: 'Key', hint: 'Without /registry/', text: (row) => row.key.replace(/^\/registry\//, ''), grows: true },
+  { title: 'Outcome', text: resultOf, tone: (row) => (/fail|error/i.test(row.outcome) ? 'failed' : 'quiet') },
+  { title: 'Count', text: (row) => countText(row.times), sort: (row) => row.times, align: 'right' },
 ]
 
 function follow(operation: EtcdOperation): void {
@@ -74,8 +73,8 @@ function follow(operation: EtcdOperation): void {
         <DataTable
           label="Operations"
           :columns="columns"
-          :rows="view.operations"
-          :row-key="(row) => `${row.time} ${row.revision} ${row.type} ${row.key}`"
+          :rows="operations"
+          :row-key="(row) => row.likeness"
           @choose="follow"
         />
       </Panel>

@@ -23,12 +23,17 @@ export interface ShownKeys {
   readonly isAsked: boolean
   /** The keys are shown as they stand, and not as work. */
   readonly isStanding: boolean
+  /** No key is listed, which leaves the picture to the last minute's counts. */
+  readonly isClosed: boolean
   readonly isLoading: boolean
   /** Opens a key, by default in its last version. `write` is the record of that version. */
   open(key: string, revision?: number, write?: WriteRecord): void
+  /** Closes a key that the user opened. */
+  close(): void
 }
 
-export function useShownKeys(): ShownKeys {
+/** `wantsHeld` says whether the keys are listed while there is no work, and no key was opened. */
+export function useShownKeys(wantsHeld: () => boolean): ShownKeys {
   const subject = useSubject()
   const player = usePlayer()
   const work = useWork()
@@ -38,6 +43,7 @@ export function useShownKeys(): ShownKeys {
   const browsed = shallowRef<KeyQuery['opened']>()
   watch([() => part.position, () => work.picked], () => (browsed.value = undefined))
   const isStanding = computed(() => !part.hasSubject || browsed.value !== undefined)
+  const isClosed = computed(() => !part.hasSubject && !browsed.value && !wantsHeld())
   const askedWrite = computed(() => (isStanding.value ? undefined : asked.record))
   const isStep = (record: WriteRecord): boolean => work.steps.some(({ pick }) => pick.key === record.key)
   /** The arrows step through each key's last write, which stands for all writes to that key. */
@@ -45,6 +51,7 @@ export function useShownKeys(): ShownKeys {
 
   const listed = computed(() => (isStanding.value ? undefined : subject.current))
   const { value: latest, ended } = useLatest('observe.keys', () => {
+    if (isClosed.value) return undefined
     const { key, revision } = askedWrite.value?.facts ?? {}
     const opened = key ? { key, revision: isWhole.value ? undefined : revision } : browsed.value
     return { subject: listed.value, at: viewedAt.value, opened }
@@ -55,7 +62,7 @@ export function useShownKeys(): ShownKeys {
     return { of, list: latest.value ?? (before?.of === of ? before.list : undefined) }
   })
   const list = computed(() => held.value.list ?? { changed: [], changedCount: 0 })
-  const isLoading = computed(() => part.isLoading || (!held.value.list && !ended.value))
+  const isLoading = computed(() => part.isLoading || (!isClosed.value && !held.value.list && !ended.value))
   const changed = computed(() => {
     if (isStanding.value || !isWhole.value || askedWrite.value?.facts.changedKeys === 0) return undefined
     const key = askedWrite.value?.facts.key ?? list.value.opened?.key
@@ -101,7 +108,9 @@ export function useShownKeys(): ShownKeys {
     decision,
     isAsked: computed(() => !isStanding.value && Boolean(askedWrite.value ?? work.picked ?? decidedStep.value)),
     isStanding,
+    isClosed,
     isLoading,
     open,
+    close: () => void (browsed.value = undefined),
   })
 }

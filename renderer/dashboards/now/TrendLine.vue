@@ -4,8 +4,9 @@ import { rateText } from '../../../main/text/number.ts'
 import { trendMs, trendStepMs, type TallyView } from '../../../preload/contract/tally.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
+import { scaleTop } from '../charts/scale.ts'
 import { tense } from '../picture/tense.ts'
-import { gapsOf, ratesOf, scaleTop, steepestChange, trendPath } from './trend.ts'
+import { gapsOf, ratesOf, steepestChange, trendPath } from './trend.ts'
 
 /** Ten minutes of a tally's rate, with the story that began as it changed most. It fills the height that it is given. */
 const props = defineProps<{

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { steadyOrder } from './steady-order.ts'
-import { gapsOf, ratesOf, scaleTop, steepestChange, trendPath } from './trend.ts'
+import { gapsOf, ratesOf, steepestChange, trendPath } from './trend.ts'
 
 test('rows trade places only for a clear lead', () => {
   const items = (counts) => Object.entries(counts).map(([key, count]) => ({ key, count }))
@@ -16,13 +16,6 @@ test('a gap interrupts the line, and a zero does not', () => {
   expect(rates).toEqual([2, 0, null, 2])
   expect(trendPath(rates, 2)).toBe('M12.50 0.0h0L37.50 100.0M87.50 0.0h0')
   expect(gapsOf(rates)).toEqual([{ from: 0.5, to: 0.75 }])
-})
-
-test('an old spike does not flatten the chart, and the present always fits', () => {
-  const calm = Array(12).fill(2)
-  expect(scaleTop([null, 200, ...calm])).toBe(8)
-  expect(scaleTop([...calm, 200])).toBe(200)
-  expect(scaleTop([0, 5, ...Array(12).fill(0)])).toBe(5)
 })
 
 test('only a change that stands out is marked', () => {

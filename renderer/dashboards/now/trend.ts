@@ -6,14 +6,6 @@ type Value = number | null
 export const ratesOf = (trend: readonly (TrendStep | null)[], field: 'count' | 'sum', perMs: number): Value[] =>
   trend.map((step) => step && (step[field] * perMs) / step.countedMs)
 
-/** The top of a chart. A brief spike, such as a lab's start, leaves it, so that it does not flatten the rest. */
-export function scaleTop(values: readonly Value[], recentCount = 4): number {
-  const sorted = values.filter((value) => value !== null).sort((a, b) => a - b)
-  const highest = sorted.at(-1) ?? 0
-  const usual = Math.max(sorted[Math.floor(sorted.length * 0.7)] ?? 0, ...values.slice(-recentCount).map((v) => v ?? 0))
-  return usual > 0 ? Math.min(highest, 4 * usual) : highest
-}
-
 /** An SVG path in a box of 100 by 100, which a gap interrupts. */
 export function trendPath(values: readonly Value[], top: number): string {
   return values

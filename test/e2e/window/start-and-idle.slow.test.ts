@@ -90,7 +90,7 @@ describe.skipIf(!chromiumPath)('what a window loads and receives', () => {
 
   test('an idle dashboard gets each topic at most once a second, and nothing that has not changed', async () => {
     await page.evaluate(() => (location.hash = '#/etcd'))
-    await page.getByRole('group', { name: 'Keys', exact: true }).waitFor()
+    await page.getByRole('table', { name: 'Keys by kind' }).waitFor()
     await eventsWhileIdle(2_000)
     const from = Date.now()
     const idle = await eventsWhileIdle(5_000)

@@ -141,6 +141,18 @@ test('etcd lists a line’s keys in the order of its steps, and opens the user�
   )
 })
 
+test('a changed EndpointSlice counts the pods of all of a command’s writes', async () => {
+  await runLine('kubectl create namespace many; kubectl -n many create deployment few --image=nginx --replicas=4')
+  await runLine('kubectl -n many expose deployment few --port=80')
+  const subject = await runLine('kubectl -n many scale deployment few --replicas=1')
+  const slice = shownKeys(lab.cluster.observer, { subject }).changed.find(({ last }) =>
+    last.facts.key.startsWith('/registry/endpointslices/'),
+  )!
+  expect(slice.writeCount).toBeGreaterThan(1)
+  expect(slice.change).toMatch(/^3 pods/)
+  await runLine('kubectl delete namespace many --wait=false')
+})
+
 test('without a subject, etcd lists the keys that it holds, with the user’s first', async () => {
   const { held, opened } = shownKeys(lab.cluster.observer, {})
   const namesIn = (prefix: string) => held!.find((each) => each.prefix === prefix)!.names

@@ -61,7 +61,7 @@ test("the request log distinguishes a quota's 403 from the authorizer's", async 
   const server = lab.cluster.machines.get('controlplane')!.process('kube-apiserver')!
   const { recent } = server.view('requests') as { recent: LoggedRequest[] }
   const forbidden = recent.filter(({ code, path }) => code === 403 && path.includes('kube-public/pods'))
-  expect(forbidden.map(({ rejectedBy }) => rejectedBy)).toEqual(['validate', undefined])
+  expect(forbidden.map(({ refusedAt }) => refusedAt)).toEqual(['Validating admission', 'Authorization'])
 })
 
 test('a dry run stores nothing', async () => {

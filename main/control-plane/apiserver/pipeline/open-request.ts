@@ -21,7 +21,7 @@ import type { RequestInfo } from '../request-info/request-info.ts'
 import { requestFailure } from './request-failure.ts'
 import type { RequestLog } from './request-log.ts'
 import { noteError, noteProgress, noteResponse } from './request-outcome.ts'
-import { RequestRecord } from './request-record.ts'
+import { refusingGate, RequestRecord } from './request-record.ts'
 import type { ClientRefusal } from './client-refusal.ts'
 
 /** The extra header on authorization and impersonation failures. */
@@ -93,7 +93,7 @@ export function openRequest(
   const finish = (code: number, keepsSeat = false): void => {
     deadlines.remove(entry.id)
     if (state.pass && !keepsSeat) gate.leave(state.pass)
-    if (code >= 400) entry.rejectedBy = record.admission.find(({ rejected }) => rejected)?.type
+    if (code >= 400) entry.refusedAt = refusingGate(record, code)
     log.end(entry, state.user.name, code)
     state.audit?.complete(code)
     process.endSpan(

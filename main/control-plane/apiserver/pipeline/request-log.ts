@@ -1,33 +1,12 @@
-import type { LoggedRequest, RequestsView } from '../../../../preload/contract/topics/api-server.ts'
+import { requestTally, type LoggedRequest, type RequestsView } from '../../../../preload/contract/topics/api-server.ts'
 import type { ServerExchange } from '../../../kernel/http.ts'
 import type { Process } from '../../../kernel/machine.ts'
 import { copyText, shortText } from '../../../kernel/short-text.ts'
 import type { AuthorizationResult } from '../authz/attributes.ts'
 import type { RequestInfo } from '../request-info/request-info.ts'
+import { requestLabels, type RequestTally } from './request-labels.ts'
 import { ResponseSizes } from './response-sizes.ts'
 import { watchingClients } from './watching-clients.ts'
-
-export interface RequestCount {
-  /** As upstream reports it: GET, LIST, WATCH, POST, PUT, PATCH, APPLY, DELETE, DELETECOLLECTION, CONNECT. */
-  readonly verb: string
-  readonly group: string
-  readonly version: string
-  readonly resource: string
-  readonly subresource: string
-  readonly scope: string
-  /** The dryRun label: `All` or ''. */
-  readonly dryRun: string
-  readonly code: number
-  count: number
-  totalMs: number
-  /** Non-cumulative histogram counts, one for each bound in `durationBoundsMs`. */
-  readonly buckets: number[]
-}
-
-export const durationBoundsMs = [
-  5, 25, 50, 100, 200, 400, 600, 800, 1000, 1250, 1500, 2000, 3000, 4000, 5000, 6000, 8000, 10_000, 15_000, 20_000,
-  30_000, 45_000, 60_000,
-] as const
 
 type OptionalSections = { [K in 'priorityLevels' | 'admission']?: () => RequestsView[K] }
 
@@ -42,7 +21,7 @@ const streaming = new Set(['attach', 'exec', 'log', 'portforward', 'proxy'])
 
 /** Recent requests and request counters, for the dashboard and /metrics. */
 export class RequestLog {
-  readonly counts = new Map<string, RequestCount>()
+  readonly tally: RequestTally
   readonly responseSizes = new ResponseSizes()
   /** Request counts by user. Users outside `ownUsers` count as `other`. */
   readonly users = new Map<string, number>()
@@ -61,6 +40,7 @@ export class RequestLog {
 
   constructor(process: Process) {
     this.#process = process
+    this.tally = process.kernel.tallies.open(requestTally, process.id, process.scope)
     process.expose('requests', () => this.snapshot())
     process.expose('watchers', () => watchingClients(this.#openWatches))
   }
@@ -90,6 +70,7 @@ export class RequestLog {
       version: kept(info.version),
       resource: kept(info.resource),
       subresource: kept(info.subresource),
+      namespace: kept(info.namespace),
       scope: !info.isResource
         ? ''
         : info.name !== '' || info.verb === 'create'
@@ -148,7 +129,7 @@ export class RequestLog {
     entry.code = code
     entry.durationMs = this.#process.clock.now() - entry.startedAt
     this.#count(entry, -1)
-    this.#tally(entry)
+    this.tally.add(requestLabels(entry), entry.durationMs, entry.spanId)
     if (this.#openWatches.delete(entry)) this.#process.changed('watchers')
     this.#process.changed('requests')
     if (this.#quiet.length > 0 && this.#inflightReads + this.#inflightWrites === 0)
@@ -168,7 +149,8 @@ export class RequestLog {
   snapshot(): RequestsView {
     const { reads, writes, watches } = this.inflight
     const counts = new Map<string, { verb: string; resource: string; count: number }>()
-    for (const { verb, resource, group, subresource, count } of this.counts.values()) {
+    for (const { labels, count } of this.tally.totals()) {
+      const { verb, resource, group, subresource } = labels
       const name = `${resource}${subresource ? `/${subresource}` : ''}${group ? `.${group}` : ''}`
       const key = `${verb} ${name}`
       const known = counts.get(key)
@@ -192,40 +174,6 @@ export class RequestLog {
     else if (entry.method === 'GET' || entry.method === 'HEAD') this.#inflightReads += by
     else this.#inflightWrites += by
   }
-
-  #tally(entry: LoggedRequest): void {
-    const { group, version, resource, subresource, scope, code, durationMs = 0 } = entry
-    const verb = reportedVerb(entry)
-    const dryRun = entry.dryRun ? 'All' : ''
-    const key = `${verb}|${group}|${version}|${resource}|${subresource}|${scope}|${dryRun}|${code}`
-    let found = this.counts.get(key)
-    if (!found) {
-      if (this.counts.size > 5_000) return
-      this.counts.set(
-        key,
-        (found = {
-          verb,
-          group,
-          version,
-          resource,
-          subresource,
-          scope,
-          dryRun,
-          code,
-          count: 0,
-          totalMs: 0,
-          buckets: new Array<number>(durationBoundsMs.length).fill(0),
-        }),
-      )
-    }
-    found.count++
-    found.totalMs += durationMs
-    for (let index = 0; index < durationBoundsMs.length; index++) {
-      if (durationMs > durationBoundsMs[index]!) continue
-      found.buckets[index]!++
-      break
-    }
-  }
 }
 
 /** The users that metrics label by name. */
@@ -239,22 +187,6 @@ const ownUsers = new Set([
   'system:kube-controller-manager',
   'system:apiserver',
 ])
-const reportedVerbs: Readonly<Record<string, string>> = {
-  get: 'GET',
-  list: 'LIST',
-  watch: 'WATCH',
-  create: 'POST',
-  update: 'PUT',
-  patch: 'PATCH',
-  delete: 'DELETE',
-  deletecollection: 'DELETECOLLECTION',
-}
-const connects = new Set(['attach', 'exec', 'portforward', 'proxy'])
-
-function reportedVerb({ verb, subresource, isApply }: LoggedRequest): string {
-  if (subresource !== '' && connects.has(subresource)) return 'CONNECT'
-  return isApply ? 'APPLY' : (reportedVerbs[verb] ?? (verb === '' ? 'OTHER' : verb.toUpperCase()))
-}
 
 function count(counts: Map<string, number>, key: string): void {
   counts.set(key, (counts.get(key) ?? 0) + 1)

@@ -1,4 +1,4 @@
-import type { SentEvents } from '../../../../preload/contract/topics/api-server.ts'
+import type { GateName, SentEvents } from '../../../../preload/contract/topics/api-server.ts'
 import type { User } from '../authn/user.ts'
 import type { Attributes, AuthorizationResult, Refusal } from '../authz/attributes.ts'
 import type { RequestFailure, UnservedPart } from './request-failure.ts'
@@ -55,6 +55,17 @@ export class RequestRecord {
   dryRun = false
   /** The size of the path and the impersonated identity, which the fields above retain. */
   inputBytes = 0
+}
+
+/** Finds the gate that refused a request which ended with the error `code`. A 404 or a conflict has none. */
+export function refusingGate(record: RequestRecord, code: number): GateName | undefined {
+  if (record.authenticationError !== undefined) return 'Authentication'
+  // Impersonation is denied before the request has attributes of its own.
+  if (!record.attributes) return code === 429 ? 'Flow control' : code === 403 ? 'Authorization' : undefined
+  if (record.authorizationResult?.decision !== 'allow') return 'Authorization'
+  const rejection = record.admission.find(({ rejected }) => rejected)
+  if (rejection) return rejection.type === 'admit' ? 'Mutating admission' : 'Validating admission'
+  return record.valid === false ? 'Validation' : undefined
 }
 
 /** A span event, emitted under the etcd write whose change a watch delivers. */

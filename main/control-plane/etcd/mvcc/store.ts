@@ -295,7 +295,8 @@ export class MvccStore {
   }
 }
 
-function bytesOf(kv: KeyValue): number {
+/** The room that one version takes in the database. */
+export function bytesOf(kv: KeyValue): number {
   return kv.key.length + kv.value.length + versionOverheadBytes
 }
 

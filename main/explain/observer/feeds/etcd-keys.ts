@@ -18,6 +18,7 @@ import { shortText } from '../../../kernel/short-text.ts'
 import type { History } from '../history/history.ts'
 import { factsOf, viewOf, type StoredRecord } from '../history/record-store.ts'
 import { select } from '../history/selection.ts'
+import type { WriteFacts } from '../history/write-facts.ts'
 import { heldFolders } from './held-keys.ts'
 import { changeText } from './key-change.ts'
 
@@ -46,10 +47,16 @@ function writesIn(records: Iterable<StoredRecord>, at: number): Write[] {
   return writes.sort((a, b) => a.stored.order - b.stored.order)
 }
 
-function described({ store }: History, { stored, facts }: Write): KeyWrite {
+function effectOf({ store }: History, { stored, facts }: Write): WriteFacts | undefined {
   const { writes = [] } = store.latest('request', String(stored.spanId))?.request ?? {}
-  const effect = writes.find(({ revision }) => revision === facts.revision)
-  return { record: viewOf(stored) as HistoryRecord<'etcd-write'>, change: changeText(facts, effect) }
+  return writes.find(({ revision }) => revision === facts.revision)
+}
+
+/** `group` has the writes to the same key for which `write` stands. */
+function described(history: History, write: Write, group: readonly Write[] = [write]): KeyWrite {
+  const effects = group.map((each) => effectOf(history, each))
+  const change = changeText(write.facts, effects[group.indexOf(write)], effects)
+  return { record: viewOf(write.stored) as HistoryRecord<'etcd-write'>, change }
 }
 
 const isSystem = ({ facts, stored: { objects } }: Write): boolean =>
@@ -95,7 +102,7 @@ export function queryKeys(history: History, store: KeyReader | undefined, query:
   const changed = keys
     .filter((each) => listed.has(each) || each.key === key)
     .map(({ write, group, rank }): ChangedKey => ({
-      ...described(history, write),
+      ...described(history, write, subject?.type === 'command' ? group : [write]),
       writeCount: group.length,
       last: viewOf(group.at(-1)!.stored) as HistoryRecord<'etcd-write'>,
       isSystem: rank === 2,

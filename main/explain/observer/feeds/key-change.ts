@@ -1,17 +1,31 @@
 import type { EtcdWrite } from '../../../../preload/contract/topics/etcd.ts'
-import { counted } from '../../../text/number.ts'
+import { counted, countText } from '../../../text/number.ts'
 import type { WriteFacts } from '../history/write-facts.ts'
 
-/** What a write did to its key, in a few words. `write` is absent if no API request made it. */
-export function changeText({ version, changedKeys, resource }: EtcdWrite, write: WriteFacts | undefined): string {
+/**
+ * What a write did to its key, in a few words. `write` is absent if no API request made it. `all` has the writes to
+ * the key for which it stands, oldest first.
+ */
+export function changeText(
+  { version, changedKeys, resource }: EtcdWrite,
+  write: WriteFacts | undefined,
+  all: readonly (WriteFacts | undefined)[],
+): string {
   if (changedKeys > 1) return `deleted ${counted(changedKeys, 'key')}`
   if (version <= 1) return version === 0 ? 'deleted' : 'created'
-  return (write && effectText(write)) ?? (resource.endsWith('/status') ? 'new status' : 'updated')
+  return endpointsText(all) ?? (write && effectText(write)) ?? (resource.endsWith('/status') ? 'new status' : 'updated')
 }
 
-function effectText({ effect, endpoints, sentFields }: WriteFacts): string | undefined {
-  if (endpoints?.added.length) return `${counted(endpoints.added.length, 'pod')} added`
-  if (endpoints?.removed.length) return `${counted(endpoints.removed.length, 'pod')} removed`
+/** An EndpointSlice often gains or loses its pods in one write each. */
+function endpointsText(writes: readonly (WriteFacts | undefined)[]): string | undefined {
+  const countOf = (side: 'added' | 'removed'): number =>
+    new Set(writes.flatMap((write) => write?.endpoints?.[side] ?? [])).size
+  const [added, removed] = [countOf('added'), countOf('removed')]
+  if (added === 0) return removed === 0 ? undefined : `${counted(removed, 'pod')} removed`
+  return `${counted(added, 'pod')} added${removed === 0 ? '' : `, ${countText(removed)} removed`}`
+}
+
+function effectText({ effect, sentFields }: WriteFacts): string | undefined {
   switch (effect.type) {
     case 'scaled':
       return `replicas ${effect.from} → ${effect.to}`

@@ -22,24 +22,26 @@ export const judge: Judge = async ({ figure, state, cluster }) => {
   // A request's way is drawn as past.
   if (state === 'work') return [etcd]
 
-  const [clients, ofPods] = await Promise.all(
-    ['Clients', 'Watching clients'].map((name) =>
-      figure.getByRole('group', { name, exact: true }).locator('.tile').allInnerTexts(),
-    ),
-  )
+  const ofPods = await figure.getByRole('group', { name: 'Watching clients' }).locator('.tile').allInnerTexts()
+  const opener = figure.getByRole('button', { name: 'Who keeps a watch open' })
+  await opener.click()
+  const connected = figure.getByRole('group', { name: 'Connected clients' }).locator('.fact')
+  await connected.first().waitFor()
+  const clients = await connected.allInnerTexts()
+  await opener.click()
   const kubelets = `kubelet on ${nodes.filter(isReady).length} nodes`
   const isKubelet = (name: string): boolean => name.startsWith('kubelet')
-  const programs = [...new Set([...clients!, ...ofPods!])].filter(
+  const programs = [...new Set([...clients, ...ofPods])].filter(
     (name) => !withoutPod.includes(name) && !isKubelet(name),
   )
   return [
     etcd,
-    { about: 'connected kubelets', drawn: clients!.find(isKubelet), actual: kubelets },
-    { about: 'kubelets that watch pods', drawn: ofPods!.find(isKubelet), actual: kubelets },
-    ...watchers.map((name) => ({ about: `${name} is connected`, drawn: clients!.includes(name), actual: runs(name) })),
+    { about: 'connected kubelets', drawn: clients.find(isKubelet), actual: kubelets },
+    { about: 'kubelets that watch pods', drawn: ofPods.find(isKubelet), actual: kubelets },
+    ...watchers.map((name) => ({ about: `${name} is connected`, drawn: clients.includes(name), actual: runs(name) })),
     ...watchers
       .slice(0, 2)
-      .map((name) => ({ about: `${name} watches pods`, drawn: ofPods!.includes(name), actual: runs(name) })),
+      .map((name) => ({ about: `${name} watches pods`, drawn: ofPods.includes(name), actual: runs(name) })),
     { about: 'the listed clients run', drawn: programs, actual: programs.filter(runs) },
   ]
 }

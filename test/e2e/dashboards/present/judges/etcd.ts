@@ -1,5 +1,5 @@
 import type { ClusterReader } from '../dashboard-window.ts'
-import type { Claim, Judge } from '../judge.ts'
+import type { Claim, Judge, Judged } from '../judge.ts'
 import { declaredKinds } from '../../../../../main/api/kinds/registry.ts'
 
 /** The folders that do not have their resource's name. */
@@ -20,9 +20,40 @@ function objectsIn(prefix: string, cluster: ClusterReader): ReturnType<ClusterRe
   return cluster.list(`${base}${namespace ? `/namespaces/${namespace}` : ''}/${plural}`)
 }
 
-export const judge: Judge = async ({ figure, state, cluster }) => {
+export const judge: Judge = async (judged) => {
+  const { figure, state } = judged
   // The keys of a command, and their versions, are drawn as past.
   if (state === 'work') return []
+  const kinds = await kindClaims(judged)
+  await figure.getByRole('button', { name: 'Keys and values' }).click()
+  try {
+    await figure.locator('.folder').first().waitFor()
+    return [...kinds, ...(await keyClaims(judged))]
+  } finally {
+    await figure.getByRole('button', { name: 'Last minute' }).click()
+  }
+}
+
+async function kindClaims({ figure, cluster }: Judged): Promise<Claim[]> {
+  const table = figure.getByRole('table', { name: 'Keys by kind' })
+  await table.waitFor()
+  const lines = await table
+    .locator('[data-anchor]')
+    .evaluateAll((all) => all.map((line) => [line.dataset.anchor.slice(5), line.querySelector('.keys').textContent]))
+  // The API does not serve the others, and Events come too fast to be read twice.
+  const served = lines.filter(
+    ([kind]) => kind !== 'events' && declaredKinds.some(({ storagePrefix }) => storagePrefix === kind),
+  )
+  return Promise.all(
+    served.map(async ([kind, keys]) => {
+      const { group, version, plural } = declaredKinds.find(({ storagePrefix }) => storagePrefix === kind)!
+      const objects = await cluster.list(`${group ? `/apis/${group}` : '/api'}/${version}/${plural}`)
+      return { about: `the keys of ${kind}`, drawn: Number(keys.replace(/\D/g, '')), actual: objects.length }
+    }),
+  )
+}
+
+async function keyClaims({ figure, cluster }: Judged): Promise<Claim[]> {
   const claims: Claim[] = []
   const sentence = await figure.locator('.sentence').innerText()
   const folders = await figure.locator('.folder').evaluateAll((all) =>
