@@ -30,7 +30,8 @@ export async function withLab<T>(
   }
   try {
     writeFileSync(join(app.home, 'settings.json'), JSON.stringify({ welcomed: true }))
-    await app.launch(['--lab', 'bench', '--nodes', nodes, ...flags])
+    // A named spec has its own number of nodes.
+    await app.launch(['--lab', 'bench', ...(flags.includes('--spec') ? [] : ['--nodes', nodes]), ...flags])
     const { page } = app
     page.setDefaultTimeout(300_000)
     const total = (Number(nodes) + 1).toLocaleString('en').replace(',', ',?')
