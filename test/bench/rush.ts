@@ -4,7 +4,6 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { componentDeclarations, viewOfComponent, type ComponentName } from '../../preload/contract/components.ts'
-import { until } from '../support/until.ts'
 import { printRatios, withLab, type DesktopLab } from './desktop-lab.ts'
 import { cpuPercent } from './process-cost.ts'
 
@@ -26,14 +25,9 @@ const rushLine = [
   `kubectl -n visitors create job endless --from=cronjob/rush --dry-run=client -o yaml | sed 's/"240"/endless/' | kubectl create -f -`,
 ].join(' && ')
 
-const succeeds = (command: Promise<void>): Promise<boolean> =>
-  command.then(
-    () => true,
-    () => false,
-  )
-
-async function startRush({ page, kubectl }: DesktopLab): Promise<void> {
-  await until('the shop is open', 300_000, () => succeeds(kubectl('-n visitors get cronjob rush')), 2_000)
+async function startRush({ page }: DesktopLab): Promise<void> {
+  // The button is enabled once the shop is open. Asking with kubectl could fail, and the dashboards would explain that.
+  await page.getByRole('button', { name: 'Start a rush of visitors' }).last().click({ trial: true })
   await page.locator('.xterm').first().click()
   await page.keyboard.insertText(rushLine)
   await page.keyboard.press('Enter')
