@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { withoutTemplateHash } from '../../../main/text/pod-name.ts'
 import StateMark from '../../shared/design/StateMark.vue'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
@@ -27,12 +28,13 @@ function choose(on: string): void {
     class="field fact"
     :class="{ fitted: !instance.offersAll }"
     aria-label="Instance"
+    :title="shown?.name"
     :value="shown?.name ?? allNodes"
     @change="choose(($event.target as HTMLSelectElement).value)"
   >
     <option v-if="instance.offersAll" :value="allNodes">all nodes</option>
     <option v-for="each in instance.all" :key="each.name" :value="each.name">
-      {{ each.name }}{{ each === instance.leader ? ' · leader' : ''
+      {{ withoutTemplateHash(each.name) }}{{ each === instance.leader ? ' · leader' : ''
       }}{{ each.state === 'running' || each === shown ? '' : ` · ${each.summary}` }}
     </option>
   </select>
