@@ -5,6 +5,7 @@ import type { ComponentName } from '../../../preload/contract/components.ts'
 import { useLatest } from '../../shared/bridge/stream.ts'
 import { commandText } from '../../../main/text/shell-command.ts'
 import CommandHint from '../../shared/components/CommandHint.vue'
+import BreakableText from '../../shared/design/BreakableText.vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import Panel from '../../shared/design/Panel.vue'
 import type { ComponentInstance } from '../../shared/stores/components.ts'
@@ -51,7 +52,7 @@ const settings = computed(() => {
           <tr v-for="(setting, index) in settings" :key="index">
             <th scope="row" class="fact">
               {{ setting.name }}{{ setting.name.startsWith('-') ? '=' : ' '
-              }}<span class="value">{{ setting.value }}</span>
+              }}<span class="value"><BreakableText :text="setting.value" /></span>
             </th>
             <td class="second">
               <span :class="{ third: !setting.description }">{{
@@ -68,7 +69,7 @@ const settings = computed(() => {
       <p class="empty">{{ howChangesApply(component, setup.supervisor) }}</p>
       <details v-for="file in setup.files" :key="file.path">
         <summary>
-          <span class="fact">{{ file.path }}</span>
+          <span class="fact"><BreakableText :text="file.path" /></span>
           <span v-if="file.problem" class="problem"> is {{ file.problem }}</span>
           <span class="second purpose">{{ describeFile(component, file.role) }}</span>
         </summary>

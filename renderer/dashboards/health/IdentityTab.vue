@@ -2,6 +2,7 @@
 import { SquareTerminal } from '@lucide/vue'
 import { computed } from 'vue'
 import type { ComponentName } from '../../../preload/contract/components.ts'
+import BreakableText from '../../shared/design/BreakableText.vue'
 import CauseText from '../../shared/design/CauseText.vue'
 import { useLatest } from '../../shared/bridge/stream.ts'
 import { commandText } from '../../../main/text/shell-command.ts'
@@ -69,50 +70,54 @@ const permissions = computed(() => {
       <CommandHint v-if="permissions" :command="permissions" />
     </div>
     <Panel v-if="setup.certificates.length" title="Certificates" note="From its files, which it reads when it starts">
-      <table class="selectable">
-        <thead>
-          <tr>
-            <th>Purpose and file</th>
-            <th>Subject</th>
-            <th class="issuer">Issuer</th>
-            <th class="expiry">Expiry</th>
-            <th class="action"><span class="visually-hidden">Command</span></th>
-          </tr>
-        </thead>
-        <tbody>
-          <tr v-for="({ purpose, path, details, problem, command }, index) in setup.certificates" :key="index">
-            <th scope="row">
-              {{ purpose }}
-              <p class="fact third">{{ path }}</p>
-              <p v-if="problem" class="problem">This certificate {{ problem }}.</p>
-            </th>
-            <template v-if="details">
-              <td class="fact">
-                {{ [`CN=${details.commonName}`, ...details.organizations.map((name) => `O=${name}`)].join(', ') }}
-                <p v-if="details.alternativeNames.length" class="third">
-                  Valid for {{ details.alternativeNames.join(', ') }}
-                </p>
+      <div class="scroller" tabindex="0" role="group" aria-label="Certificates">
+        <table class="selectable">
+          <thead>
+            <tr>
+              <th>Purpose and file</th>
+              <th>Subject</th>
+              <th class="issuer">Issuer</th>
+              <th class="expiry">Expiry</th>
+              <th class="action"><span class="visually-hidden">Command</span></th>
+            </tr>
+          </thead>
+          <tbody>
+            <tr v-for="({ purpose, path, details, problem, command }, index) in setup.certificates" :key="index">
+              <th scope="row">
+                {{ purpose }}
+                <p class="fact third"><BreakableText :text="path" /></p>
+                <p v-if="problem" class="problem">This certificate {{ problem }}.</p>
+              </th>
+              <template v-if="details">
+                <td class="fact">
+                  <BreakableText
+                    :text="[`CN=${details.commonName}`, ...details.organizations.map((name) => `O=${name}`)].join(', ')"
+                  />
+                  <p v-if="details.alternativeNames.length" class="third">
+                    Valid for <BreakableText :text="details.alternativeNames.join(', ')" />
+                  </p>
+                </td>
+                <td class="fact">{{ details.issuer }}</td>
+                <td class="fact">
+                  {{ day(details.notAfter) }}
+                  <p class="third">{{ distance(details.notAfter) }}</p>
+                </td>
+              </template>
+              <td v-else colspan="3" class="third">It cannot be read.</td>
+              <td class="action">
+                <button
+                  class="icon-button"
+                  :aria-label="`Type a command that reads ${path}`"
+                  :title="`Type into the terminal: ${commandText(command)}`"
+                  @click="terminals.type(commandText(command))"
+                >
+                  <SquareTerminal :size="14" />
+                </button>
               </td>
-              <td class="fact">{{ details.issuer }}</td>
-              <td class="fact">
-                {{ day(details.notAfter) }}
-                <p class="third">{{ distance(details.notAfter) }}</p>
-              </td>
-            </template>
-            <td v-else colspan="3" class="third">It cannot be read.</td>
-            <td class="action">
-              <button
-                class="icon-button"
-                :aria-label="`Type a command that reads ${path}`"
-                :title="`Type into the terminal: ${commandText(command)}`"
-                @click="terminals.type(commandText(command))"
-              >
-                <SquareTerminal :size="14" />
-              </button>
-            </td>
-          </tr>
-        </tbody>
-      </table>
+            </tr>
+          </tbody>
+        </table>
+      </div>
     </Panel>
   </div>
   <EmptyState v-else title="Loading" busy />
@@ -128,6 +133,13 @@ const permissions = computed(() => {
 }
 .user {
   padding: var(--space-1) var(--space-1) 0;
+}
+/* In a narrower view the table scrolls, since its columns could not hold a word. */
+.scroller {
+  overflow-x: auto;
+}
+table {
+  min-width: 620px;
 }
 .issuer {
   width: 18%;

@@ -50,7 +50,7 @@ const domainOf = ({ service: { metadata } }: ServiceRow): string =>
 <template>
   <LanePicture
     label="Services"
-    columns="minmax(140px, 5fr) minmax(146px, 4fr) minmax(0, 9fr)"
+    columns="minmax(176px, 6fr) minmax(146px, 4fr) minmax(0, 8fr)"
     :stages="stages"
     :lanes="lanes"
     :key-of="keyOf"

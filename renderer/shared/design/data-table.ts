@@ -55,11 +55,13 @@ const minCharacters = 9
 const minNameCharacters = 15
 const longNameCharacters = 17
 const minGrowingCharacters = 18
+const markCharacters = 3
 
-function minimumOf<T>({ whole, grows, words }: DataColumn<T>, wanted: number): number {
+function minimumOf<T>({ whole, grows, words, mark }: DataColumn<T>, wanted: number): number {
   if (whole) return wanted
   const hasNames = !words && wanted >= longNameCharacters
-  return Math.min(wanted, grows ? minGrowingCharacters : hasNames ? minNameCharacters : minCharacters)
+  const least = grows ? minGrowingCharacters : hasNames ? minNameCharacters : minCharacters
+  return Math.min(wanted, least + (mark ? markCharacters : 0))
 }
 
 /**
@@ -138,7 +140,7 @@ export function columnWidths<T>(
   return columns.map((column, index) => {
     let widest = Math.max(column.title.length + 1, before[index] ?? 0)
     for (const row of rows) {
-      const length = column.text(row).length + (column.mark ? 3 : 0)
+      const length = column.text(row).length + (column.mark ? markCharacters : 0)
       if (length > widest) widest = length
     }
     return Math.min(widest, column.widest ?? (column.grows ? maxGrowingCharacters : maxCharacters))

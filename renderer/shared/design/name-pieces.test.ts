@@ -32,7 +32,7 @@ test('the pods of one Helm release keep the word that says what each is', () => 
   const pods = ['grafana-79ff55fcf-xkqzp', 'operator-5d4f8b7c9-b2c4d', 'operator-7887448d46-7z5kc']
   const shown = allShortest(pods.map((pod) => `monitoring-kube-prometheus-stack-${pod}`))
   expect(shown[0]).toBe('mon…gra…xkqzp')
-  expect(shown[1]).toMatch(/^mon…ope.*b2c4d$/)
+  expect(shown[1]).toBe('mon…ope…b2c4d')
 })
 
 test('forty numbered Services keep their whole numbers, also when one is alone', () => {

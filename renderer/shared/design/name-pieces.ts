@@ -118,10 +118,10 @@ export function piecesOf(name: string, others: NameSet): NamePiece[] {
   const ending: Range = [Math.max(0, name.length - wholeWordMax), name.length]
   // A name that is alone, and has no number, is best recognised by its two ends.
   const pieces = piecesAround(name, ranges.length > 0 ? ranges : [ending])
-  const isCutTwice = pieces.filter(({ text, kept }) => text.length > kept + 1).length > 1
+  const cuts = pieces.filter(({ text, kept }) => text.length > kept + 1).length
   const endsSuffice = others.hasOwnEnds(name) && likelyDifference(name).every((position) => position >= ending[0])
-  const needsMiddle = ranges.some((range) => namesPartAfterSharedStart(name, range))
-  return isCutTwice && endsSuffice && !needsMiddle ? piecesAround(name, [ending]) : pieces
+  const middle = ranges.filter((range) => namesPartAfterSharedStart(name, range)).slice(0, 1)
+  return endsSuffice && cuts > middle.length + 1 ? piecesAround(name, [...middle, ending]) : pieces
 }
 
 function piecesAround(name: string, ranges: readonly Range[]): NamePiece[] {

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import { keyOf } from '../../../../main/explain/objects/object.ts'
 import ObjectLink from '../../../shared/components/ObjectLink.vue'
 import MoreItems from '../../../shared/design/MoreItems.vue'
@@ -6,26 +7,31 @@ import { countText } from '../../../../main/text/number.ts'
 import type { KindGroup } from './contents.ts'
 
 /** A kind with its first `count` names, or with its number alone. */
-defineProps<{ group: KindGroup; count: number }>()
+const props = defineProps<{ group: KindGroup; count: number }>()
+/** A name this long needs the tile to itself. */
+const longName = 24
+const shown = computed(() =>
+  props.group.references.slice(0, props.count).some(({ name }) => name.length > longName) ? 1 : props.count,
+)
 const listedMax = 200
 const shortKinds: Readonly<Record<string, string>> = { PersistentVolumeClaim: 'Claim' }
 </script>
 
 <template>
-  <li class="kind-names" :class="{ tile: count > 0 }">
-    <span v-if="count > 0" class="second">{{ shortKinds[group.kind] ?? group.kind }}</span>
+  <li class="kind-names" :class="{ tile: shown > 0 }">
+    <span v-if="shown > 0" class="second">{{ shortKinds[group.kind] ?? group.kind }}</span>
     <span class="names">
-      <ObjectLink v-for="each in group.references.slice(0, count)" :key="keyOf(each)" :reference="each" />
+      <ObjectLink v-for="each in group.references.slice(0, shown)" :key="keyOf(each)" :reference="each" />
       <MoreItems
-        :count="group.references.length - count"
+        :count="group.references.length - shown"
         :text="
-          count > 0
-            ? `+${countText(group.references.length - count)}`
+          shown > 0
+            ? `+${countText(group.references.length - shown)}`
             : `${shortKinds[group.kind] ?? group.kind} ${countText(group.references.length)}`
         "
         :label="`${group.kind} objects`"
       >
-        <ObjectLink v-for="each in group.references.slice(count, listedMax)" :key="keyOf(each)" :reference="each" />
+        <ObjectLink v-for="each in group.references.slice(shown, listedMax)" :key="keyOf(each)" :reference="each" />
         <span v-if="group.references.length > listedMax" class="third">The Objects view lists the others.</span>
       </MoreItems>
     </span>

@@ -30,6 +30,7 @@ export function measureFit(): Miss[] {
 
   /** A cut name is recognised by half of its characters, or by this many. */
   const recognisedBy = 12
+  const cutsMax = 2
   /** A longer run of letters is a hash or a key, which has to break somewhere. */
   const wordMax = 24
   const leftOut = '.xterm, .cm-editor, .visually-hidden, .skip, [inert], option'
@@ -106,9 +107,9 @@ export function measureFit(): Miss[] {
         if (word.length <= wordMax && new Set(boxesOf(node, index, index + word.length).map(({ top }) => top)).size > 1)
           miss('broken', element, `"${word}" breaks in the middle, in ${quoted(node.data)}`)
 
-    // A sentence may lose its end. A label is a name with at most two words beside it.
+    // A sentence or a command may lose its end. A label is a name with at most two words beside it.
     const name = node.data.trim()
-    if (name.split(/\s+/).length > 3) return
+    if ((element.closest('code') ?? node).textContent.trim().split(/\s+/).length > 3) return
     const title = element.closest('[title]')?.getAttribute('title')
     if (/\S…\S/.test(name) && title) labels.push({ element, name: title, shown: name })
     else if (seen.some(({ left, right }) => right > clip.right + 1 || left < clip.left - 1)) {
@@ -146,7 +147,7 @@ export function measureFit(): Miss[] {
   function addCut(label: Label): void {
     labels.push(label)
     const kept = label.shown.replaceAll('…', '').length
-    if (kept < Math.min(recognisedBy, label.name.length / 2))
+    if (kept < Math.min(recognisedBy, label.name.length / 2) || label.shown.length - kept > cutsMax)
       miss('cut', label.element, `${quoted(label.name)} shows as ${quoted(label.shown)}`)
   }
 
