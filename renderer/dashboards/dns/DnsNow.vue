@@ -11,10 +11,10 @@ import { useNavigation } from '../../shared/stores/navigation.ts'
 import CallerList from '../node/CallerList.vue'
 import { coreReference, type Story } from '../node/story.ts'
 import StoryCard from '../node/StoryCard.vue'
-import { callersOf, callerWires, fittingLines, periodHeading, pitchFor, rowsOf } from '../node/traffic.ts'
+import { callersOf, callerWires, fittingLines, periodHeading, periodOf, pitchFor, rowsOf } from '../node/traffic.ts'
 import TrafficTile from '../node/TrafficTile.vue'
 import CountButton from '../now/CountButton.vue'
-import { flowWidth, groupOf, isGap, periodText } from '../now/counts.ts'
+import { flowWidth, groupOf, isGap } from '../now/counts.ts'
 import { useSteadyOrder } from '../now/steady-order.ts'
 import TrendLine from '../now/TrendLine.vue'
 import { useTally } from '../now/use-tally.ts'
@@ -44,11 +44,11 @@ const room = computed(() => size.height - 36 - 24)
 const shown = computed(() => fittingLines(listed.value, fitting(room.value, 30)))
 const hidden = computed(() => lines.value.filter((line) => !shown.value.includes(line)))
 const rest = computed(() => groupOf(hidden.value.flatMap(rowsOf)))
-const hasTrend = computed(() => size.height >= 190 + 28 * (props.server?.plugins.length ?? 0))
+const hasTrend = computed(() => size.height >= 220 + 28 * (props.server?.plugins.length ?? 0))
 
 const story = computed((): Story => {
   const usual = standingStory(props.server)
-  const text = usual.mark === 'running' && lookups.value && trafficText(lines.value, periodText(lookups.value))
+  const text = usual.mark === 'running' && lookups.value && trafficText(lines.value, periodOf(lookups.value))
   return text ? { mark: totalsOf(lines.value).failed > 0 ? 'failed' : 'running', text, steps: [] } : usual
 })
 const playback = usePlayback(
@@ -83,7 +83,7 @@ const referenceOf = ({ namespace, name }: DnsServiceRecord): ObjectReference =>
         <span class="second" data-part="detail">lookups, {{ periodHeading(lookups) }}</span>
       </span>
       <div class="callers" data-part="search-list">
-        <CallerList :callers="callersOf(lines)" :room="room - 28" label="Lookups" :describe="describeLookup"
+        <CallerList :callers="callersOf(lines)" :lines="shown" :room="room - 28" label="Lookups" :describe="describeLookup"
           >Any pod</CallerList
         >
         <p class="second" data-part="explanation">A short name works within its namespace.</p>
@@ -107,12 +107,9 @@ const referenceOf = ({ namespace, name }: DnsServiceRecord): ObjectReference =>
           <span v-else-if="line.failed.count > 0" class="second">{{ line.failed.rows[0]!.labels.result }}</span>
         </TrafficTile>
         <p class="rest second">
-          <button class="all" @click="navigation.adjust({ tab: 'records' })">
-            {{ counted(server?.serviceCount ?? 0, 'Service') }}
-          </button>
           <MoreItems
             :count="hidden.length"
-            :text="`+ ${counted(hidden.length, 'name')}`"
+            :text="`+ ${counted(hidden.length, 'other name')}`"
             label="Other names"
             :items="hidden.map(({ key }) => key)"
           />
@@ -160,14 +157,6 @@ const referenceOf = ({ namespace, name }: DnsServiceRecord): ObjectReference =>
   gap: var(--space-2);
   padding-inline: 9px;
   white-space: nowrap;
-}
-.all {
-  min-height: 24px;
-  text-decoration: underline dotted;
-  text-underline-offset: 2px;
-}
-.all:hover {
-  color: var(--accent-text);
 }
 .rest > .count {
   margin-left: auto;

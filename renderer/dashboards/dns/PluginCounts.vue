@@ -33,8 +33,13 @@ const roleOf = (plugin: string): string | undefined =>
 <template>
   <div class="server" :class="{ down: state === 'not running' }" data-anchor="server" data-part="plugins">
     <p class="one-line">
-      <span class="heading">CoreDNS</span>
+      <span class="heading">All CoreDNS pods</span>
       <b v-if="state" :class="state === 'starting' ? 'third' : 'error'">{{ state }}</b>
+      <span class="second" data-part="nameserver"
+        >nameserver <span class="third">{{ clusterNameserver(server) }}</span></span
+      >
+    </p>
+    <p class="words second">
       <CountButton
         v-if="isCounted"
         data-part="detail"
@@ -43,10 +48,10 @@ const roleOf = (plugin: string): string | undefined =>
         label="Queries"
         :describe="describeQuery"
       />
-      <span v-else class="second">not counted</span>
-      <span class="second" data-part="nameserver"
-        >nameserver <span class="third">{{ clusterNameserver(server) }}</span></span
-      >
+      <span v-else>not counted</span>
+      <button class="all" title="Open the records" @click="navigation.adjust({ tab: 'records' })">
+        {{ counted(server?.serviceCount ?? 0, 'Service') }}
+      </button>
     </p>
     <DependencyFault component="api-server" />
     <div class="plugins">
@@ -74,16 +79,9 @@ const roleOf = (plugin: string): string | undefined =>
         </template>
       </div>
     </div>
-    <p v-if="isCounted" class="second one-line misses" data-part="detail">
-      <template v-if="misses.count > 0">
-        <CountButton
-          :group="misses"
-          :text="counted(misses.count, 'normal miss', 'normal misses')"
-          label="Misses of search lists"
-          :describe="describeLookup"
-        />
-        <span>on the way through search lists</span>
-      </template>
+    <p v-if="isCounted" class="words second" data-part="detail">
+      <span>Normal search-list misses</span>
+      <CountButton :group="misses" label="Misses of search lists" :describe="describeLookup" />
     </p>
   </div>
 </template>
@@ -121,9 +119,19 @@ b {
   height: 24px;
   line-height: 24px;
 }
-.server > .misses {
-  justify-content: start;
-  column-gap: 4px;
+.words {
+  display: flex;
+  align-items: center;
+  justify-content: space-between;
+  gap: var(--space-2);
+}
+.all {
+  min-height: 24px;
+  text-decoration: underline dotted;
+  text-underline-offset: 2px;
+}
+.all:hover {
+  color: var(--accent-text);
 }
 .plugin > .count,
 .share {

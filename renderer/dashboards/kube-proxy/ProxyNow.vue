@@ -1,30 +1,31 @@
 <script setup lang="ts">
 import { computed, shallowRef, useTemplateRef, watch } from 'vue'
-import { countText } from '../../../main/text/number.ts'
+import { counted, countText } from '../../../main/text/number.ts'
 import { targetId } from '../../../preload/contract/debugger.ts'
 import type { TallyView } from '../../../preload/contract/tally.ts'
 import { ruleConnections, type ConnectionLabel } from '../../../preload/contract/topics/network-tallies.ts'
 import type { NodeRulesView } from '../../../preload/contract/topics/node-network.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import { vDraws } from '../../shared/design/v-draws.ts'
+import { useComponents } from '../../shared/stores/components.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import CallerList from '../node/CallerList.vue'
 import { coreReference, type Story } from '../node/story.ts'
 import StoryCard from '../node/StoryCard.vue'
-import { callersOf, callerWires, fittingLines, periodHeading, pitchFor, rowsOf } from '../node/traffic.ts'
+import { callersOf, callerWires, fittingLines, periodHeading, periodOf, pitchFor, rowsOf } from '../node/traffic.ts'
 import TrafficTile from '../node/TrafficTile.vue'
+import CountBars from '../now/CountBars.vue'
 import CountButton from '../now/CountButton.vue'
-import { flowWidth, groupOf, isGap, periodText } from '../now/counts.ts'
+import { flowWidth, groupOf, isGap } from '../now/counts.ts'
 import { useSteadyOrder } from '../now/steady-order.ts'
 import TrendLine from '../now/TrendLine.vue'
 import { useTally } from '../now/use-tally.ts'
 import { usePlayback } from '../picture/use-playback.ts'
 import { fitting, useSize } from '../picture/use-size.ts'
 import type { Wire } from '../picture/wire.ts'
-import NodeShares from './NodeShares.vue'
 import OtherRules from './OtherRules.vue'
 import PickMark from './PickMark.vue'
-import { describeConnection, endpointCounts, failureWord, ruleLines, trafficText } from './proxy-figures.ts'
+import { describeConnection, endpointCounts, failureWord, isFailing, nodeCounts, ruleLines, trafficText } from './proxy-figures.ts'
 import type { RuleLine } from './proxy-figures.ts'
 import type { Scene } from './proxy-scene.ts'
 import { addressOf, keyOfRule, standingStory } from './proxy-story.ts'
@@ -44,6 +45,7 @@ const props = defineProps<{
 }>()
 const emit = defineEmits<{ choose: [key: string] }>()
 const navigation = useNavigation()
+const components = useComponents()
 const size = useSize(useTemplateRef('drawing'))
 const trendRule = shallowRef('')
 const latest = useTally(ruleConnections, () => ({
@@ -66,7 +68,7 @@ watch(chosen, (line) => (trendRule.value = line?.key ?? ''), { immediate: true }
 /** The system's rules are folded away, unless they fail or are all that there is. */
 const listed = computed(() => {
   const hasOwn = lines.value.some(({ isSystem }) => !isSystem)
-  return lines.value.filter((line) => !hasOwn || !line.isSystem || line === chosen.value || line.failed.count > 0)
+  return lines.value.filter((line) => !hasOwn || !line.isSystem || line === chosen.value || isFailing(line))
 })
 
 const hasFoot = computed(() => size.height >= 230)
@@ -82,16 +84,23 @@ const callers = computed(() => callersOf(listed.value))
 
 const podRoom = computed(() => room.value - (hasTrend.value ? 124 : 0))
 const counts = computed(() => (chosen.value && isCounted.value ? endpointCounts(chosen.value) : undefined))
-const isRoomy = computed(() => (chosen.value?.rule?.endpointCount ?? 0) * 52 + 24 <= podRoom.value)
+const podCount = computed(() => chosen.value?.rule?.endpointCount ?? 0)
+const podPitch = computed(() => [70, 52].find((each) => podCount.value * each + 24 <= podRoom.value) ?? 28)
+const nodeRoom = computed(() => podRoom.value - Math.max(1, podCount.value) * podPitch.value - 72)
+const gapCount = computed(() => {
+  const { value: view } = tally
+  if (!props.isAll || !view || isGap(view)) return 0
+  return components.instancesOf('kube-proxy').filter(({ machine }) => isGap(view, machine)).length
+})
 const endpoints = computed(() => chosen.value?.rule?.endpoints.slice(0, fitting(podRoom.value - 24, 28)) ?? [])
 
 const story = computed((): Story => {
   const { mode, standing } = props.scene
   const usual = standingStory(chosen.value?.rule, mode, standing)
   if (props.isChosen || standing?.upkeep || !tally.value) return usual
-  const text = trafficText(lines.value, props.isAll, periodText(tally.value))
+  const text = trafficText(lines.value, props.isAll, periodOf(tally.value))
   if (text === undefined) return usual
-  return { ...usual, mark: lines.value.some(({ failed }) => failed.count > 0) ? 'failed' : 'running', text }
+  return { ...usual, mark: lines.value.some(isFailing) ? 'failed' : 'running', text }
 })
 const playback = usePlayback(
   () => chosen.value?.key ?? '',
@@ -150,6 +159,7 @@ function choose(line: RuleLine): void {
         class="callers"
         data-part="client"
         :callers="callers"
+        :lines="shown"
         :room="room"
         label="Connections"
         :describe="describeConnection"
@@ -214,17 +224,25 @@ function choose(line: RuleLine): void {
           :shown="endpoints"
           :counts="counts"
           :machine="isAll ? undefined : machine"
-          :is-roomy="isRoomy"
+          :pitch="podPitch"
         />
         <TrendLine v-if="hasTrend && tally" :view="tally" heading="Its connections a minute" :per-ms="60_000" />
+        <div v-if="isAll && chosen?.count && nodeRoom >= 52" data-part="nodes">
+          <span class="heading">By the node whose rule matched</span>
+          <CountBars
+            :groups="nodeCounts([chosen])"
+            :limit="fitting(nodeRoom, 26)"
+            noun="node"
+            label="Connections by node"
+            :describe="describeConnection"
+          />
+        </div>
       </div>
-      <template v-if="hasFoot">
-        <NodeShares v-if="isAll && tally" class="foot" :tally="tally" :lines="listed" />
-        <span v-else class="foot one-line second" data-part="proxy">
-          <span>Rules in the node’s kernel ({{ view.mode }}).</span>
-          <span data-part="explanation">Packets never pass through kube-proxy.</span>
-        </span>
-      </template>
+      <span v-if="hasFoot" class="foot one-line second" data-part="proxy">
+        <span v-if="gapCount > 0">{{ counted(gapCount, 'node') }} not counted.</span>
+        <span>Rules in {{ isAll ? 'each' : 'the' }} node’s kernel ({{ view.mode }}).</span>
+        <span data-part="explanation">Packets never pass through kube-proxy.</span>
+      </span>
     </div>
   </StoryCard>
 </template>

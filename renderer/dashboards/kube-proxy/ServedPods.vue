@@ -19,7 +19,8 @@ const props = defineProps<{
   counts: readonly Group<ConnectionLabel>[] | undefined
   /** Absent for all nodes. */
   machine: string | undefined
-  isRoomy: boolean
+  /** The distance between pods in px. A pod has as many lines as that allows. */
+  pitch: number
 }>()
 const stateOf = usePodState()
 const countOf = (text: string): Group<ConnectionLabel> => props.counts?.find(({ key }) => key === text) ?? groupOf([])
@@ -30,7 +31,7 @@ const rest = computed(() =>
 </script>
 
 <template>
-  <div class="pods" :class="{ roomy: isRoomy }" role="group" aria-label="Endpoints" data-part="endpoints">
+  <div class="pods" :class="{ roomy: pitch >= 52, tall: pitch >= 70 }" role="group" aria-label="Endpoints" data-part="endpoints">
     <template v-for="{ text, owner } in shown" :key="text">
       <span class="owner" :data-anchor="`pod ${text}`">
         <PodChip v-if="owner?.pod" :pod="owner.pod" :mark="stateOf(owner.pod)?.mark">
@@ -113,6 +114,13 @@ const rest = computed(() =>
 }
 .roomy .pod-chip > .facts {
   display: flex;
+}
+.tall .pod-chip {
+  height: auto;
+}
+.tall .pod-chip > .facts {
+  height: auto;
+  max-height: 2lh;
 }
 .roomy .pod-chip > :is(.short-name, .facts) {
   grid-column: 2;

@@ -52,26 +52,30 @@ export function describeConnection({ place, labels }: ConnectionRow): string {
   return `${shownName(client)} → ${nameOfKey(rule).replace(/^default\//, '')} on ${place}: ${outcome}`
 }
 
+/** The system's Services refuse connections at every start, which is news only while it lasts. */
+export const isFailing = ({ failed, isSystem, rule }: RuleLine): boolean =>
+  failed.count > 0 && (!isSystem || rule?.endpointCount === 0)
+
 export interface ProxyTotals {
   /** For the user's Services. */
   readonly passed: number
-  /** For any Service. */
+  /** By the rules that are failing. */
   readonly stopped: number
 }
 
 export const totalsOf = (lines: readonly RuleLine[]): ProxyTotals => ({
   passed: lines.reduce((sum, { isSystem, served }) => sum + (isSystem ? 0 : served.count), 0),
-  stopped: lines.reduce((sum, { failed }) => sum + failed.count, 0),
+  stopped: lines.filter(isFailing).reduce((sum, { failed }) => sum + failed.count, 0),
 })
 
-/** Undefined if only the system's Services had connections, and all of them passed. */
+/** Undefined if only the system's Services had connections, and none of them is failing. */
 export function trafficText(lines: readonly RuleLine[], isAll: boolean, period: string): Prose | undefined {
   const { passed, stopped } = totalsOf(lines)
   if (passed + stopped === 0) return undefined
   const who = isAll ? 'All nodes’ rules' : 'This node’s rules'
   const lead = `${who} passed ${counted(passed, 'connection')} to your Services ${period}`
   if (stopped === 0) return `${lead}, and refused none.`
-  const failing = lines.filter(({ failed }) => failed.count > 0)
+  const failing = lines.filter(isFailing)
   const services = [...new Set(failing.map(({ name }) => shownName(name)))]
   const target = services.length > 1 ? counted(services.length, 'Service') : prose`Service ${code(services[0])}`
   const verb = failureWord(failing.flatMap(({ failed }) => failed.rows))

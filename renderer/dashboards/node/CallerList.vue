@@ -8,11 +8,13 @@ import { groupOf, type Group } from '../now/counts.ts'
 import { useSteadyOrder } from '../now/steady-order.ts'
 import ShortName from '../picture/ShortName.vue'
 import { fitting } from '../picture/use-size.ts'
-import { pitchFor } from './traffic.ts'
+import { pitchFor, rowsOf, type TrafficLine } from './traffic.ts'
 
 /** The workloads and machines that called most. The slot stands in while there is none. */
 const props = defineProps<{
   callers: readonly Group<Label>[]
+  /** The lines that their wires lead to. */
+  lines: readonly TrafficLine<Label>[]
   /** Its height in px. */
   room: number
   /** Names what is counted, such as "Lookups". */
@@ -22,9 +24,14 @@ const props = defineProps<{
 const ordered = useSteadyOrder(() => props.callers)
 const shown = computed(() => {
   const fitsAll = ordered.value.length <= fitting(props.room, 30)
-  return fitsAll ? ordered.value : ordered.value.slice(0, fitting(props.room - 24, 30))
+  const busiest = fitsAll ? ordered.value : ordered.value.slice(0, fitting(props.room - 24, 30))
+  // Each stands by the first line that it calls, so that few wires cross.
+  const places = new Map(props.lines.flatMap((line, index) => rowsOf(line).map((row) => [row, index] as const)))
+  const placeOf = ({ rows }: Group<Label>): number =>
+    Math.min(...rows.map((row) => places.get(row) ?? props.lines.length))
+  return busiest.toSorted((a, b) => placeOf(a) - placeOf(b))
 })
-const others = computed(() => ordered.value.slice(shown.value.length))
+const others = computed(() => ordered.value.filter((each) => !shown.value.includes(each)))
 const pitch = computed(() => pitchFor(props.room - (others.value.length > 0 ? 24 : 0), shown.value.length))
 
 function partsOf(key: string): { name: string; namespace?: string | undefined } {

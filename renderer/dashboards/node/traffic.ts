@@ -1,6 +1,7 @@
+import { counted } from '../../../main/text/number.ts'
 import { minuteMs, type TallyRow, type TallyView } from '../../../preload/contract/tally.ts'
 import { workloadOfPod } from '../../shared/design/workload-colour.ts'
-import { countedMs, flowWidth, groupsOf, type Group } from '../now/counts.ts'
+import { countedMs, flowWidth, groupOf, groupsOf, periodText, type Group } from '../now/counts.ts'
 import { tense } from '../picture/tense.ts'
 import type { Wire } from '../picture/wire.ts'
 
@@ -42,20 +43,24 @@ export function fittingLines<Line extends TrafficLine<string>>(
 export function callerWires(lines: readonly TrafficLine<'client'>[]): Wire[] {
   const largest = Math.max(0, ...lines.map(({ count }) => count))
   return lines.flatMap((line) => {
-    const failing = new Set(line.failed.rows.map(({ labels }) => callerOf(labels.client)))
-    return callersOf([line]).map(({ key, count }): Wire => ({
-      from: `caller ${key}`,
-      to: `line ${line.key}`,
-      tone: failing.has(key) ? 'failed' : 'flow',
-      width: failing.has(key) ? 1.5 : flowWidth(count, largest),
-      plain: true,
-    }))
+    const failures = new Map(callersOf([{ ...line, served: groupOf([]) }]).map(({ key, count }) => [key, count]))
+    return callersOf([line]).map(({ key, count }): Wire => {
+      const ends = { from: `caller ${key}`, to: `line ${line.key}`, plain: true }
+      const mostlyFails = 2 * (failures.get(key) ?? 0) >= count
+      return mostlyFails ? { ...ends, tone: 'failed' } : { ...ends, tone: 'flow', width: flowWidth(count, largest) }
+    })
   })
 }
 
 /** The distance between rows in px, which spreads `count` of them over `room`. */
 export const pitchFor = (room: number, count: number): number =>
   Math.max(30, Math.min(56, Math.floor(room / Math.max(1, count))))
+
+/** Ends a sentence. These counts belong to no single process, which `periodText` would speak of. */
+export function periodOf(view: TallyView): string {
+  const ms = countedMs(view)
+  return ms < minuteMs ? `in ${counted(Math.ceil(ms / 1_000), 'second')}` : periodText(view)
+}
 
 /** Heads a column of counts. */
 export function periodHeading(view: TallyView | undefined): string {

@@ -21,7 +21,7 @@ interface Dial {
   readonly endpoint: string | undefined
 }
 
-const systemAddresses = /10\.96\.0\.10?$/
+const systemService = /^(kube-system\/|default\/kubernetes:)/
 const targetOf = (ruleKey: string): string => ruleKey.replace(/^\S+ /, '')
 const calls = ['web', 'podless', 'nearby'].map((name) => `wget -qO- -T 2 ${name}`).join('; ')
 
@@ -76,9 +76,11 @@ export const judge: NowJudge = {
         const view = tally(ruleConnections, { place })
         const lines = ruleLines([], view.rows)
         check(`the gap on ${on}`, isGap(view), coveredMs(spans, from, to) === 0)
+        const system = lines.filter(({ key }) => systemService.test(key)).map(({ key }) => targetOf(key))
+        const users = recent.filter(({ target }) => !system.includes(target))
         check(`the totals on ${on}`, totalsOf(lines), {
-          passed: recent.filter(({ endpoint, target }) => endpoint && !systemAddresses.test(target)).length,
-          stopped: recent.filter(({ endpoint }) => !endpoint).length,
+          passed: users.filter(({ endpoint }) => endpoint).length,
+          stopped: users.filter(({ endpoint }) => !endpoint).length,
         })
         check(
           `the rules on ${on}`,
