@@ -83,7 +83,12 @@ const referenceOf = ({ namespace, name }: DnsServiceRecord): ObjectReference =>
         <span class="second" data-part="detail">lookups, {{ periodHeading(lookups) }}</span>
       </span>
       <div class="callers" data-part="search-list">
-        <CallerList :callers="callersOf(lines)" :lines="shown" :room="room - 28" label="Lookups" :describe="describeLookup"
+        <CallerList
+          :callers="callersOf(lines)"
+          :lines="shown"
+          :room="room - 28"
+          label="Lookups"
+          :describe="describeLookup"
           >Any pod</CallerList
         >
         <p class="second" data-part="explanation">A short name works within its namespace.</p>

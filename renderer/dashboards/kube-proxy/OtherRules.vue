@@ -3,16 +3,13 @@ import { computed } from 'vue'
 import { counted } from '../../../main/text/number.ts'
 import type { ServiceRule } from '../../../preload/contract/topics/node-network.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
-import { isSystemService } from '../node/story.ts'
 import { addressOf, keyOfRule } from './proxy-story.ts'
 
 /** The rules that a picture leaves out. `count` includes those that are too many to list. */
-const props = defineProps<{ rules: readonly ServiceRule[]; count: number }>()
+const props = defineProps<{ rules: readonly ServiceRule[]; count: number; systemCount: number }>()
 defineEmits<{ choose: [key: string] }>()
 const text = computed(() =>
-  props.rules.filter(({ name }) => isSystemService(name)).length === props.count
-    ? `+ ${counted(props.count, 'system rule')}`
-    : undefined,
+  props.systemCount === props.count ? `+ ${counted(props.count, 'system rule')}` : undefined,
 )
 </script>
 

@@ -1,10 +1,13 @@
 <script setup lang="ts">
 import { computed, shallowRef, useTemplateRef, watch } from 'vue'
+import { keyOf } from '../../../main/api/machinery/object.ts'
+import { isSystem } from '../../../main/explain/objects/workloads.ts'
 import { counted, countText } from '../../../main/text/number.ts'
 import { targetId } from '../../../preload/contract/debugger.ts'
 import type { TallyView } from '../../../preload/contract/tally.ts'
 import { ruleConnections, type ConnectionLabel } from '../../../preload/contract/topics/network-tallies.ts'
 import type { NodeRulesView } from '../../../preload/contract/topics/node-network.ts'
+import { useCore } from '../../shared/api/collection.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import { vDraws } from '../../shared/design/v-draws.ts'
 import { useComponents } from '../../shared/stores/components.ts'
@@ -25,7 +28,15 @@ import { fitting, useSize } from '../picture/use-size.ts'
 import type { Wire } from '../picture/wire.ts'
 import OtherRules from './OtherRules.vue'
 import PickMark from './PickMark.vue'
-import { describeConnection, endpointCounts, failureWord, isFailing, nodeCounts, ruleLines, trafficText } from './proxy-figures.ts'
+import {
+  describeConnection,
+  endpointCounts,
+  failureWord,
+  isFailing,
+  nodeCounts,
+  ruleLines,
+  trafficText,
+} from './proxy-figures.ts'
 import type { RuleLine } from './proxy-figures.ts'
 import type { Scene } from './proxy-scene.ts'
 import { addressOf, keyOfRule, standingStory } from './proxy-story.ts'
@@ -58,16 +69,19 @@ const tally = computed<TallyView<ConnectionLabel> | undefined>((before) =>
 )
 const isCounted = computed(() => tally.value !== undefined && !isGap(tally.value))
 
-const lines = useSteadyOrder(() => ruleLines(props.view.rules, tally.value?.rows ?? []))
+const services = useCore('services')
+const addons = computed(() => services.items.value.filter(isSystem).map(keyOf))
+const lines = useSteadyOrder(() => ruleLines(props.view.rules, tally.value?.rows ?? [], addons.value))
 const chosen = computed(() => {
-  const usual = props.scene.rule && keyOfRule(props.scene.rule)
-  const busiest = lines.value.find(({ rule, count, isSystem }) => rule && count > 0 && !isSystem)
-  return (props.isChosen ? undefined : busiest) ?? lines.value.find(({ key }) => key === usual)
+  const usual = lines.value.find(({ key }) => key === (props.scene.rule && keyOfRule(props.scene.rule)))
+  if (props.isChosen) return usual
+  const own = lines.value.filter((line) => line.rule && !line.isSystem)
+  return own.find(({ count }) => count > 0) ?? own.find((line) => line === usual) ?? own[0] ?? usual
 })
 watch(chosen, (line) => (trendRule.value = line?.key ?? ''), { immediate: true })
 /** The system's rules are folded away, unless they fail or are all that there is. */
 const listed = computed(() => {
-  const hasOwn = lines.value.some(({ isSystem }) => !isSystem)
+  const hasOwn = lines.value.some((line) => !line.isSystem)
   return lines.value.filter((line) => !hasOwn || !line.isSystem || line === chosen.value || isFailing(line))
 })
 
@@ -193,6 +207,7 @@ function choose(line: RuleLine): void {
           <OtherRules
             :rules="hidden.flatMap(({ rule }) => rule ?? [])"
             :count="view.total - shown.filter(({ rule }) => rule).length"
+            :system-count="hidden.filter((line) => line.rule && line.isSystem).length"
             @choose="$emit('choose', $event)"
           />
           <CountButton

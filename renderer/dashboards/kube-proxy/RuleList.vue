@@ -70,6 +70,7 @@ function choose(rule: ServiceRule): void {
       class="more"
       :rules="ordered.filter((rule) => !shown.includes(rule))"
       :count="restCount"
+      :system-count="ordered.filter((rule) => isSystemService(rule.name) && !shown.includes(rule)).length"
       @choose="$emit('choose', $event)"
     />
   </div>

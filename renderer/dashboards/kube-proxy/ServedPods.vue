@@ -31,7 +31,13 @@ const rest = computed(() =>
 </script>
 
 <template>
-  <div class="pods" :class="{ roomy: pitch >= 52, tall: pitch >= 70 }" role="group" aria-label="Endpoints" data-part="endpoints">
+  <div
+    class="pods"
+    :class="{ roomy: pitch >= 52, tall: pitch >= 70 }"
+    role="group"
+    aria-label="Endpoints"
+    data-part="endpoints"
+  >
     <template v-for="{ text, owner } in shown" :key="text">
       <span class="owner" :data-anchor="`pod ${text}`">
         <PodChip v-if="owner?.pod" :pod="owner.pod" :mark="stateOf(owner.pod)?.mark">

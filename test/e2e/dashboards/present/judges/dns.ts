@@ -37,7 +37,11 @@ export const judge: Judge = async ({ figure, cluster }) => {
     const [service, namespace = ''] = name!.split('.')
     claim(`the answer for ${name}`, answer, answerOf(find(service, namespace), 'pod IPs'))
   }
-  claim('the number of Services', parseInt(await figure.locator('[data-part=plugins] .all').innerText()), services.length)
+  claim(
+    'the number of Services',
+    parseInt(await figure.locator('[data-part=plugins] .all').innerText()),
+    services.length,
+  )
 
   const sentence = await sentenceOf(figure)
   const lookups = /had (\d+) lookup/.exec(sentence)?.[1]
