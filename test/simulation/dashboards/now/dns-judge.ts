@@ -1,7 +1,7 @@
 import { onTestFinished } from 'vitest'
 import { routerAddress } from '../../../../main/api/machinery/internet.ts'
 import { dnsResolver } from '../../../../main/node/network/dns/client.ts'
-import type { DnsFrame, DnsReply } from '../../../../main/node/network/dns/message.ts'
+import type { DnsFrame, DnsQuestion, DnsReply } from '../../../../main/node/network/dns/message.ts'
 import { dnsLookups, dnsQueries } from '../../../../preload/contract/topics/network-tallies.ts'
 import {
   lookupResults,
@@ -65,6 +65,8 @@ export const judge: NowJudge = {
     }
 
     const serving: Span[] = []
+    /** Until when each server may repeat a reply. */
+    const caches = new Map<object, Map<string, number>>()
     const createStack = network.createStack.bind(network)
     network.createStack = (...given) => {
       const stack = createStack(...given)
@@ -74,6 +76,7 @@ export const judge: NowJudge = {
         if (port !== 53) return close
         const span = { from: kernel.now(), to: Infinity }
         serving.push(span)
+        caches.set(stack, new Map())
         return () => {
           span.to = Math.min(span.to, kernel.now())
           close()
@@ -81,18 +84,18 @@ export const judge: NowJudge = {
       }
       return stack
     }
-    const asked = new Map<string, { name: string; arrivesAt: number }>()
+    const asked = new Map<string, DnsQuestion>()
     const replies: { at: number; plugin: string }[] = []
-    network.onDelivery(({ message, from, to, fromPort, toPort, fromDialer, sentAt, arrivesAt }) => {
+    network.onDelivery(({ message, from, to, fromPort, toPort, fromDialer, sentAt: at }) => {
       if (message.kind !== 'dns') return
-      if (fromDialer) {
-        const { name } = (message.body as DnsFrame).question
-        return void asked.set(`${from.name} ${fromPort}`, { name, arrivesAt })
-      }
-      const question = asked.get(`${to.name} ${toPort}`)
-      // The Corefile keeps the cluster's names out of the cache, and another name takes a millisecond upstream.
-      const outside = sentAt - question.arrivesAt > 1 ? 'forward' : 'cache'
-      replies.push({ at: sentAt, plugin: question.name.endsWith('.cluster.local') ? 'kubernetes' : outside })
+      if (fromDialer) return void asked.set(`${from.name} ${fromPort}`, (message.body as DnsFrame).question)
+      const { name, type } = asked.get(`${to.name} ${toPort}`)
+      // The Corefile keeps the cluster's names out of the cache, and any other name in it for 30 seconds.
+      if (name.endsWith('.cluster.local')) return void replies.push({ at, plugin: 'kubernetes' })
+      const cache = caches.get(from)
+      const isCached = cache.get(`${type} ${name}`) > at
+      if (!isCached) cache.set(`${type} ${name}`, at + 30_000)
+      replies.push({ at, plugin: isCached ? 'cache' : 'forward' })
     })
 
     return ({ from, to, tally, check }) => {
