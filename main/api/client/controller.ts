@@ -1,4 +1,9 @@
-import type { Comparison, ControllerView, Reconcile } from '../../../preload/contract/topics/controllers.ts'
+import type {
+  Comparison,
+  ControllerView,
+  Reconcile,
+  WorkQueueMetrics,
+} from '../../../preload/contract/topics/controllers.ts'
 import type { Process } from '../../kernel/machine.ts'
 import { unmarked, type Prose } from '../../text/marked-text.ts'
 import { callEnded, callFailed } from './failing-calls.ts'
@@ -12,6 +17,7 @@ import { isConflict } from '../machinery/status-error.ts'
 import { clauseOf, type Reason, type ReconcileRecord } from './reconcile-record.ts'
 import type { ApiClient, EventRecorder, Informer, Informers } from './contract.ts'
 import { KeyCountdowns, type DescribeTimer } from './key-countdowns.ts'
+import { ReconcileCounts } from './reconcile-counts.ts'
 import { Loop } from './loop/loop.ts'
 import { WorkQueue, type WorkQueueOptions } from './work-queue.ts'
 import type { Availability } from '../machinery/feature-gates/gates.ts'
@@ -109,22 +115,29 @@ export interface RunningController {
   /** Call when the informers are synced. */
   start(): void
   view(): ControllerView
+  queueMetrics(): WorkQueueMetrics
 }
 
 export function runController(
   definition: ControllerDefinition,
   context: Omit<ControllerContext, 'metrics' | 'compared' | 'because' | 'decided' | 'countDown' | 'explain'>,
+  /** It is one of kube-controller-manager's, whose dashboard draws their last minute. */
+  isManaged = false,
 ): RunningController {
   const { process } = context
   const { name, noun } = definition
   const workers = definition.workers ?? 5
   const topic = `controller/${name}` as const
   const loop = new Loop(process, process.name.startsWith('cloud-controller-manager') ? 'cloud' : 'controllers', name)
+  const changed = (): void => {
+    process.changed(topic)
+    if (isManaged) process.changed('queue-depths')
+  }
   const queue = new WorkQueue(process, {
     ...definition.queue,
     name: definition.queueName ?? noun,
     loop,
-    onHeld: () => process.changed(topic),
+    onHeld: changed,
   })
   const metrics = new MetricSet()
   const watches = new Set<string>()
@@ -180,9 +193,7 @@ export function runController(
   const lastReconciles: Reconcile[] = []
   const lastErrors: Reconcile[] = []
   let running = false
-  let reconciles = 0
-  let failures = 0
-  let conflicts = 0
+  const counts = new ReconcileCounts(process, name, isManaged)
 
   const work = async (key: string): Promise<void> => {
     const span = process.span(`sync ${noun} ${key}`)
@@ -205,7 +216,7 @@ export function runController(
     try {
       const outcome = await sync(key)
       queue.forget(key)
-      if (failures > 0) callEnded(process, `${definition.name} ${key}`)
+      if (lastErrors.length > 0) callEnded(process, `${definition.name} ${key}`)
       if (outcome) {
         loop.stepOf(key)?.requeued(outcome.requeueAfterMs)
         queue.addAfter(key, outcome.requeueAfterMs)
@@ -216,9 +227,7 @@ export function runController(
       loop.stepOf(key)?.failed(thrown)
       const refusal = keyKind && refusalDecision(objectKey(keyKind, key), splitKey(key).namespace, thrown)
       if (refusal) decided(key, refusal)
-      failures++
       conflict = isConflict(thrown)
-      if (conflict) conflicts++
       const givesUp = definition.retriesMax !== undefined && queue.retriesOf(key) >= definition.retriesMax
       const entry = givesUp
         ? unhandled(error)
@@ -236,7 +245,6 @@ export function runController(
     records.delete(key)
     countdowns.end(key, error !== undefined)
     process.endSpan(span, error === undefined ? undefined : { error, ...(conflict && { conflict }) })
-    reconciles++
     const done: Reconcile = {
       key,
       at,
@@ -244,22 +252,22 @@ export function runController(
       span: span.id,
       ...(error === undefined ? {} : { error }),
     }
+    counts.add(done, conflict)
     remember(lastReconciles, done, reconcilesKept)
     if (error !== undefined) remember(lastErrors, done, errorsKept)
-    process.changed(topic)
+    changed()
   }
 
+  const queueMetrics = (): WorkQueueMetrics => ({ ...queue.metrics(), workDuration: counts.durations() })
   const view = (): ControllerView => ({
     name,
     noun,
     workers,
     running,
-    reconciles,
-    failures,
-    conflicts,
+    ...counts.results(),
     watches: [...watches],
     queued: queue.peek(keysShown),
-    queue: queue.metrics(),
+    queue: queueMetrics(),
     lastReconciles: lastReconciles.toReversed(),
     lastErrors: lastErrors.toReversed(),
   })
@@ -270,6 +278,7 @@ export function runController(
     queue,
     metrics,
     view,
+    queueMetrics,
     start: () => {
       running = true
       loop.driver = {

@@ -30,7 +30,6 @@ function sumDurations(a: DurationHistogram, b: DurationHistogram): DurationHisto
     count: a.count + b.count,
     sum: a.sum + b.sum,
     max: Math.max(a.max, b.max),
-    last: b.last,
     counts: a.counts.map((count, index) => count + b.counts[index]!),
   }
 }

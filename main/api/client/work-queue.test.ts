@@ -16,7 +16,7 @@ describe('the work queue', () => {
     queue.add('b')
     await kernel.runFor(1)
     expect(done).toEqual(['a', 'b'])
-    expect(queue.metrics()).toMatchObject({ depth: 0, adds: 2, workDuration: { count: 2 } })
+    expect(queue.metrics()).toMatchObject({ depth: 0, adds: 2, queueDuration: { count: 2 } })
   })
 
   it('never processes a key concurrently, and requeues one added during processing', async () => {

@@ -43,19 +43,17 @@ class Durations {
   #count = 0
   #sum = 0
   #max = 0
-  #last = 0
 
   add(ms: number): void {
     this.#count++
     this.#sum += ms
     this.#max = Math.max(this.#max, ms)
-    this.#last = ms
     const bucket = durationBoundsSeconds.findIndex((bound) => ms / 1000 <= bound)
     if (bucket >= 0) this.#counts[bucket]!++
   }
 
   view(): DurationHistogram {
-    return { count: this.#count, sum: this.#sum, max: this.#max, last: this.#last, counts: [...this.#counts] }
+    return { count: this.#count, sum: this.#sum, max: this.#max, counts: [...this.#counts] }
   }
 }
 
@@ -91,7 +89,6 @@ export class WorkQueue {
   #adds = 0
   #retries = 0
   readonly #queueDuration = new Durations()
-  readonly #workDuration = new Durations()
 
   constructor(host: QueueHost, options: WorkQueueOptions) {
     this.name = options.name
@@ -212,7 +209,8 @@ export class WorkQueue {
     return keys
   }
 
-  metrics(): WorkQueueMetrics {
+  /** The caller of `run` times its own work. */
+  metrics(): Omit<WorkQueueMetrics, 'workDuration'> {
     const now = this.#host.clock.now()
     const running = [...this.#processing.values()].map((startedAt) => now - startedAt)
     return {
@@ -223,7 +221,6 @@ export class WorkQueue {
       adds: this.#adds,
       retries: this.#retries,
       queueDuration: this.#queueDuration.view(),
-      workDuration: this.#workDuration.view(),
       unfinishedMs: running.reduce((sum, ms) => sum + ms, 0),
       longestRunningMs: Math.max(0, ...running),
     }
@@ -270,10 +267,7 @@ export class WorkQueue {
     const startedAt = this.#host.clock.now()
     this.#processing.set(key, startedAt)
     this.#queueDuration.add(startedAt - entry.addedAt)
-    return this.#work!(key).then(() => {
-      this.#workDuration.add(this.#host.clock.now() - startedAt)
-      this.#done(key)
-    })
+    return this.#work!(key).then(() => this.#done(key))
   }
 
   #done(key: string): void {

@@ -1,6 +1,9 @@
+import { cloudCalls } from '../../../preload/contract/topics/cloud.ts'
 import type { HttpTransport } from '../../kernel/http.ts'
+import type { Process } from '../../kernel/machine.ts'
 import {
   CloudError,
+  type CloudOperation,
   type Instance,
   type LoadBalancer,
   type LoadBalancerRequest,
@@ -26,6 +29,36 @@ export interface Cloud {
 }
 
 const timeoutMs = 30_000
+
+/** The operations on each collection, by method. */
+const operations: Readonly<Record<string, Readonly<Record<string, CloudOperation>>>> = {
+  instances: { GET: 'DescribeInstances', DELETE: 'TerminateInstance' },
+  routes: { GET: 'DescribeRoutes', PUT: 'PutRoute', DELETE: 'DeleteRoute' },
+  'load-balancers': { GET: 'DescribeLoadBalancers', PUT: 'PutLoadBalancer', DELETE: 'DeleteLoadBalancer' },
+  'node-groups': { GET: 'DescribeNodeGroups', PUT: 'ResizeNodeGroup' },
+}
+
+/** Makes a transport to the cloud count the calls of a process. */
+export function countingCalls({ kernel, machine, scope, clock }: Process, transport: HttpTransport): HttpTransport {
+  const tally = kernel.tallies.open(cloudCalls, machine.name, scope)
+  return {
+    request(request, options) {
+      const [, , collection = '', name = ''] = request.path.split('/')
+      const [operation, from] = [operations[collection]![request.method]!, clock.now()]
+      const count = (code: string): void => {
+        if (!scope.closed) tally.add({ operation, code, name }, clock.now() - from)
+      }
+      const pending = transport.request(request, options)
+      // The caller gets the same promise, so that counting does not change when it continues.
+      pending.then(
+        ({ status }) => count(String(status)),
+        () => count(''),
+      )
+      return pending
+    },
+    stream: (request, options) => transport.stream(request, options),
+  }
+}
 
 /** `agent` is sent as the User-Agent header. */
 export function cloudClient(transport: HttpTransport, agent: string): Cloud {

@@ -12,7 +12,7 @@ import { HttpClient, type ClientCertificate, type HttpTransport } from '../../ke
 import type { Process, Program } from '../../kernel/machine.ts'
 import { hostPort, type Endpoint } from '../../kernel/network/connection.ts'
 import { actionLog, type TrackAction } from './action-log.ts'
-import { cloudClient, type Cloud } from './cloud-client.ts'
+import { cloudClient, countingCalls, type Cloud } from './cloud-client.ts'
 import { cloudMetricsText } from './metrics.ts'
 import { cloudNodeController } from './node/cloud-node-controller.ts'
 import { cloudNodeLifecycleController } from './node/cloud-node-lifecycle-controller.ts'
@@ -86,10 +86,13 @@ export function cloudControllerManager(options: CloudControllerManagerOptions): 
       pages: { '/metrics': metrics },
     })
     const runAll = (): void => {
-      const cloud = cloudClient(new HttpClient(process, options.cloud), cloudControllerManagerName)
+      const cloud = cloudClient(
+        countingCalls(process, new HttpClient(process, options.cloud)),
+        cloudControllerManagerName,
+      )
       const informers = new InformerSet(process, restClient(transport, { userAgent: agent('shared-informers') }))
       process.expose('informers', () => informers.snapshot())
-      process.expose('controllers', () => running.map(({ queue }) => queue.metrics()))
+      process.expose('controllers', () => running.map((each) => each.queueMetrics()))
       for (const definition of cloudControllers(cloud, options.clusterCidr, actionLog(process))) {
         const client = restClient(transport, {
           userAgent: agent('cloud-controllers'),

@@ -23,6 +23,7 @@ import { serviceAccountCredentials } from './framework/service-account-credentia
 import type { SecretTokenClaims } from './service-account/tokens-controller.ts'
 import type { AutoscalerSettings } from './horizontal-pod-autoscaler/settings.ts'
 import { metricsText, type ManagerFacts } from './metrics/metrics-page.ts'
+import { writeCounter } from './write-counter.ts'
 import { isAvailable } from '../../api/machinery/feature-gates/gates.ts'
 import { because } from '../../kernel/failure-cause.ts'
 
@@ -147,21 +148,24 @@ export function kubeControllerManager(given: KubeControllerManagerOptions): (pro
     const runAll = (): void => {
       const informers = new InformerSet(process, restClient(transport, { userAgent: userAgent('shared-informers') }))
       process.expose('informers', () => informers.snapshot())
-      process.expose('controllers', () => running.map(({ queue }) => queue.metrics()))
+      process.expose('controllers', () => running.map((each) => each.queueMetrics()))
+      process.expose('queue-depths', () =>
+        Object.fromEntries(
+          running.filter(({ queue }) => queue.length > 0).map(({ name, queue }) => [name, queue.length]),
+        ),
+      )
+      const countingWrites = writeCounter(process)
       for (const definition of definitions) {
-        const client = restClient(definition.actsAsManager ? transport : credentials(definition.name), {
+        const signed = definition.actsAsManager ? transport : credentials(definition.name)
+        const client = restClient(countingWrites(definition.name, signed), {
           userAgent: userAgent(definition.name),
           limiter: limiters.create(rateLimitOf(definition.name, rateLimit)),
           // Upstream has separate clients for discovery, scale and metrics.
           rawLimiter: limiters.create(rateLimitOf(definition.name, rateLimit)),
         })
         const view = informers.view()
-        const controller = runController(definition, {
-          process,
-          client,
-          informers: view,
-          events: eventRecorder(process, client, definition.eventSource ?? definition.name),
-        })
+        const events = eventRecorder(process, client, definition.eventSource ?? definition.name)
+        const controller = runController(definition, { process, client, informers: view, events }, true)
         running.push(controller)
         startWhenSynced(process, health, definition.name, view.whenSynced(), () => controller.start())
       }

@@ -140,6 +140,7 @@ function start(process: Process, options: StartOptions): Program {
   const scheduler = makeScheduler(process, client, connect('scheduler'), view, pods, loop, options)
   let election: LeaderElection | undefined
   process.expose('queues', () => queuesView(scheduler))
+  process.expose('placements', () => scheduler.metrics.placements.toReversed())
   process.expose('decisions', () => scheduler.decisions.list())
   process.expose('informers', () => informers.snapshot())
   process.journal.info('Starting Kubernetes Scheduler', { version: runningVersion(process) })

@@ -1,15 +1,19 @@
+import { podPlacements, schedulingAttempts, type PodPlacement } from '../../../preload/contract/topics/scheduler.ts'
 import type { Pod } from '../../api/generated/types.ts'
 import { Buckets, exponentialBounds } from '../../api/machinery/metrics/buckets.ts'
 import { MetricsPage, type Labels } from '../../api/machinery/metrics/page.ts'
 import { isPodTerminal } from '../../api/machinery/pod.ts'
 import { podLimits, podRequests } from '../../api/machinery/pod-resources.ts'
 import { floatOf, mustParseQuantity, type ResourceList } from '../../api/machinery/quantity.ts'
+import type { Process } from '../../kernel/machine.ts'
+import type { Tally } from '../../kernel/tally.ts'
 import type { Status } from './framework/status.ts'
 import type { SchedulingQueue } from './queue/scheduling-queue.ts'
 
 const attemptBounds = exponentialBounds(0.001, 2, 15)
 const waitBounds = exponentialBounds(0.01, 2, 20)
 const pointBounds = exponentialBounds(0.0001, 2, 12)
+const placementsKept = 30
 
 /** A histogram for each set of labels. */
 class Histograms {
@@ -30,32 +34,45 @@ class Histograms {
   writeTo(page: MetricsPage, name: string): void {
     for (const { labels, buckets } of this.#byLabels.values()) page.histogram(name, labels, buckets)
   }
-
-  /** The number of observations for each label set. */
-  counts(): readonly { readonly labels: Labels; readonly count: number }[] {
-    return [...this.#byLabels.values()].map(({ labels, buckets }) => ({ labels, count: buckets.count }))
-  }
 }
+
+const histogramsOf = (tally: Pick<Tally, 'totals'>, bounds: readonly number[]): Pick<Histograms, 'writeTo'> => ({
+  writeTo(page, name) {
+    for (const { labels, buckets, sum, count } of tally.totals())
+      page.histogram(name, labels, { bounds, counts: buckets, sum, count })
+  },
+})
 
 export type AttemptResult = 'scheduled' | 'unschedulable' | 'error'
 
 /** Scheduler metrics. Durations are in simulated time, so synchronous work takes 0 s. */
 export class SchedulerMetrics {
-  readonly #attempts = new Histograms(attemptBounds)
+  readonly #attempts: Tally<'profile' | 'result', 'pod'>
   readonly #points = new Histograms(pointBounds)
   readonly #algorithm = new Buckets(attemptBounds)
-  readonly #sli = new Histograms(waitBounds)
+  readonly #sli: Tally<'attempts', 'pod' | 'node'>
   readonly #triesToSchedule = new Buckets(exponentialBounds(1, 2, 5))
   readonly #permitWaits = new Histograms(attemptBounds)
-  /** Attempts by result. */
-  readonly results = { scheduled: 0, unschedulable: 0, error: 0 }
+  /** The last ones, oldest first. */
+  readonly placements: PodPlacement[] = []
   readonly preemptionVictims = new Buckets(exponentialBounds(1, 2, 7))
   preemptionAttempts = 0
 
+  constructor({ kernel, machine, scope }: Process) {
+    this.#attempts = kernel.tallies.open({ ...schedulingAttempts, bounds: attemptBounds }, machine.name, scope)
+    this.#sli = kernel.tallies.open({ ...podPlacements, bounds: waitBounds }, machine.name, scope)
+  }
+
+  /** Attempts by result. */
+  get results(): Record<AttemptResult, number> {
+    const results = { scheduled: 0, unschedulable: 0, error: 0 }
+    for (const { labels, count } of this.#attempts.totals()) results[labels.result as AttemptResult] += count
+    return results
+  }
+
   /** Records a finished attempt. */
-  attempted(profile: string, result: AttemptResult, seconds: number): void {
-    this.results[result]++
-    this.#attempts.add({ profile, result }, seconds)
+  attempted(pod: string, profile: string, result: AttemptResult, seconds: number): void {
+    this.#attempts.add({ profile, result, pod }, seconds)
   }
 
   /** Records one scheduling cycle, from its PreFilter status and number of feasible nodes. */
@@ -69,9 +86,11 @@ export class SchedulerMetrics {
   }
 
   /** Records a bound pod's attempts and its time since it was first queued. */
-  scheduled(attempts: number, seconds: number): void {
+  scheduled(placement: PodPlacement): void {
+    const { pod, node, attempts, seconds } = placement
+    if (this.placements.push(placement) > placementsKept) this.placements.shift()
     this.#triesToSchedule.add(attempts)
-    this.#sli.add({ attempts: attempts >= 15 ? '15+' : attempts }, seconds)
+    this.#sli.add({ attempts: attempts >= 15 ? '15+' : String(attempts), pod, node }, seconds)
   }
 
   /** Records one run of an extension point. */
@@ -88,7 +107,7 @@ export class SchedulerMetrics {
       name: string,
       stability: 'STABLE' | 'BETA' | 'ALPHA',
       help: string,
-      of: Histograms | Buckets,
+      of: Pick<Histograms, 'writeTo'> | Buckets,
     ): void => {
       page.family(name, 'histogram', stability, help)
       if (of instanceof Buckets) page.histogram(name, {}, of)
@@ -116,13 +135,13 @@ export class SchedulerMetrics {
       'scheduler_pod_scheduling_sli_duration_seconds',
       'BETA',
       'Seconds from first queueing to binding',
-      this.#sli,
+      histogramsOf(this.#sli, waitBounds),
     )
     page.family('scheduler_preemption_attempts_total', 'counter', 'STABLE', 'Times that preemption was tried')
     page.sample('scheduler_preemption_attempts_total', {}, this.preemptionAttempts)
     histogram('scheduler_preemption_victims', 'STABLE', 'Pods evicted per preemption', this.preemptionVictims)
     page.family('scheduler_schedule_attempts_total', 'counter', 'STABLE', 'Scheduling attempts, by outcome')
-    for (const { labels, count } of this.#attempts.counts())
+    for (const { labels, count } of this.#attempts.totals())
       page.sample('scheduler_schedule_attempts_total', labels, count)
     histogram(
       'scheduler_scheduling_algorithm_duration_seconds',
@@ -134,7 +153,7 @@ export class SchedulerMetrics {
       'scheduler_scheduling_attempt_duration_seconds',
       'STABLE',
       'Seconds per attempt, binding included',
-      this.#attempts,
+      histogramsOf(this.#attempts, attemptBounds),
     )
   }
 }

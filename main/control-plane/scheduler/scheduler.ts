@@ -96,7 +96,7 @@ export class Scheduler {
   readonly frameworks: ReadonlyMap<string, Framework>
   readonly preemption: PreemptionExecutor
   readonly waitingPods: WaitingPods
-  readonly metrics = new SchedulerMetrics()
+  readonly metrics: SchedulerMetrics
   binding = 0
   readonly #options: SchedulerOptions
   readonly #reports: PodReports
@@ -112,6 +112,7 @@ export class Scheduler {
     this.#options = options
     const { process, client, pods, profiles, loop } = options
     const { clock, random, kernel } = process
+    this.metrics = new SchedulerMetrics(process)
     const history = new DecisionHistory(process, () => loop.held)
     this.decisions = new DecisionLog((uid) => this.queue.placeOf(uid) !== undefined, history)
     this.cache = new SchedulerCache(options.sources)
@@ -391,7 +392,7 @@ export class Scheduler {
       else if (nominatedNode === '' || !this.queue.nominator.nodeOf(info.uid))
         this.#decided(waitsForNode(info, rejections, selection, (name) => this.cache.node(name), devices))
     }
-    this.metrics.attempted(framework.profileName, outcome, 0)
+    this.metrics.attempted(named(info), framework.profileName, outcome, 0)
     const isExplained = outcome === 'unschedulable' && process.kernel.trace.keepsHistory
     const setOutcome = this.decisions.add({
       time: process.clock.now(),
@@ -540,8 +541,10 @@ export class Scheduler {
     this.binding--
     const endedAt = process.clock.now()
     if (!status) {
-      this.metrics.attempted(profileName, 'scheduled', since(startedAt))
-      this.metrics.scheduled(entry.attempts, since(entry.readySince ?? startedAt))
+      this.metrics.attempted(named(info), profileName, 'scheduled', since(startedAt))
+      const seconds = since(entry.readySince ?? startedAt)
+      this.metrics.scheduled({ pod: named(info), uid: info.uid, node, at: endedAt, seconds, attempts: entry.attempts })
+      process.changed('placements')
       setOutcome({ outcome: 'bound', message: '', endedAt })
       process.journal.info('Successfully bound pod to node', {
         pod: named(info),
@@ -596,7 +599,7 @@ export class Scheduler {
       : messageOf(status)
     if (!rejected)
       this.#options.process.journal.error('Error scheduling pod; retrying', { pod: named(entry.info), err: message })
-    this.metrics.attempted(framework.profileName, rejected ? 'unschedulable' : 'error', seconds)
+    this.metrics.attempted(named(entry.info), framework.profileName, rejected ? 'unschedulable' : 'error', seconds)
     this.#returnToQueue(entry, rejected, message, '')
   }
 

@@ -1,3 +1,19 @@
+import { tallyKind } from '../tally.ts'
+
+/** Finished reconciles, with their ms. `result` is `done`, `conflict` or `failed`, and `cause` is a failure's error. */
+export const controllerReconciles = tallyKind({
+  id: 'controller-reconciles',
+  labels: ['controller', 'result'],
+  names: ['key', 'cause'],
+})
+
+/** The controllers' writes that got an answer. `verb` is `create`, `update` or `delete`, and `code` the HTTP status. */
+export const controllerWrites = tallyKind({
+  id: 'controller-writes',
+  labels: ['controller', 'verb', 'resource', 'subresource', 'code'],
+  names: ['object'],
+})
+
 /** A controller's state for its dashboard. Its size is bounded. */
 export interface ControllerView {
   readonly name: string
@@ -63,7 +79,6 @@ export interface DurationHistogram {
   readonly count: number
   readonly sum: number
   readonly max: number
-  readonly last: number
   /** The count for each bucket of `durationBoundsSeconds`, without the +Inf bucket. */
   readonly counts: readonly number[]
 }

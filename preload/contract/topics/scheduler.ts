@@ -1,4 +1,27 @@
 import type { Prose } from '../../../main/text/marked-text.ts'
+import { tallyKind } from '../tally.ts'
+
+/** Finished attempts, with their seconds. `result` is `scheduled`, `unschedulable` or `error`. */
+export const schedulingAttempts = tallyKind({
+  id: 'scheduling-attempts',
+  labels: ['profile', 'result'],
+  names: ['pod'],
+})
+
+/** Bound pods, with the seconds since each first entered the active queue. */
+export const podPlacements = tallyKind({ id: 'pod-placements', labels: ['attempts'], names: ['pod', 'node'] })
+
+export interface PodPlacement {
+  /** `namespace/name`. */
+  readonly pod: string
+  readonly uid: string
+  readonly node: string
+  /** When the API server confirmed the binding. */
+  readonly at: number
+  /** Since the pod first entered the active queue. */
+  readonly seconds: number
+  readonly attempts: number
+}
 
 /** The details of one scheduling attempt. */
 export interface Decision {

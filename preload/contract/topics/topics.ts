@@ -8,7 +8,7 @@ import type { ContainerHistory } from './restarts.ts'
 import type { HeartbeatView, PodLane } from './pod-lanes.ts'
 import type { RoutesView } from './routing.ts'
 import type { ScalingView } from './scaling.ts'
-import type { Decision, QueuesView } from './scheduler.ts'
+import type { Decision, PodPlacement, QueuesView } from './scheduler.ts'
 
 export type ControllerTopic = `controller/${string}`
 
@@ -26,7 +26,11 @@ export interface Topics {
   /** Newest first. */
   decisions: readonly Decision[]
   queues: QueuesView
+  /** The last pods that were bound, newest first. */
+  placements: readonly PodPlacement[]
   controllers: readonly WorkQueueMetrics[]
+  /** How many keys are ready for a worker, for each controller that has some. */
+  'queue-depths': Readonly<Partial<Record<string, number>>>
   [controller: ControllerTopic]: ControllerView
   scaling: readonly ScalingView[]
   'leader-election': ElectionView

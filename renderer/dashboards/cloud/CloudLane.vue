@@ -3,12 +3,14 @@ import { computed } from 'vue'
 import type { CloudAction } from '../../../preload/contract/topics/cloud.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
-import { countText } from '../../../main/text/number.ts'
+import { counted, countText } from '../../../main/text/number.ts'
 import { unmarked } from '../../../main/text/marked-text.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
+import CountButton from '../now/CountButton.vue'
 import ShortName from '../picture/ShortName.vue'
+import { describeCall, type CallFigures } from './call-figures.ts'
 import type { Lane } from './lanes.ts'
-import { isUnpaired, shownPairs, type Pair } from './pairs.ts'
+import { isUnpaired, pairsInStep, shownPairs, type Pair } from './pairs.ts'
 
 /** One controller, with the objects above it joined to their cloud resources below it. */
 const props = defineProps<{
@@ -21,6 +23,8 @@ const props = defineProps<{
   manager: 'running' | 'down' | 'absent'
   /** Whether the provider's resources are known. */
   hasCloud: boolean
+  /** The last minute's calls, if the picture shows them. */
+  calls: CallFigures | undefined
 }>()
 const navigation = useNavigation()
 
@@ -34,6 +38,11 @@ const error = computed(() => {
   return action?.state === 'failed' && props.step > 1 ? unmarked(action.result) : undefined
 })
 const unpaired = computed(() => (props.hasCloud ? props.pairs.filter(isUnpaired).length : 0))
+const jobText = computed(() => {
+  if (unpaired.value > 0) return `${countText(unpaired.value)} unpaired`
+  const isKnown = props.calls && props.hasCloud && props.pairs.length > 0
+  return isKnown ? `${counted(pairsInStep(props.pairs), 'pair')} in step` : props.lane.job
+})
 const isFocus = (pair: Pair): boolean => props.focus !== undefined && pair.action === props.focus
 const isStuck = (pair: Pair): boolean =>
   pair.action?.state === 'failed' || (props.manager === 'down' && isUnpaired(pair))
@@ -124,7 +133,23 @@ function choose(pair: Pair, side: Side): void {
         ><span class="fact">{{ call.operation }}</span>
         {{ step < 2 ? '…' : { pending: '…', done: '✓', failed: 'failed' }[call.state] }}</span
       >
-      <span v-else class="second job">{{ unpaired ? `${countText(unpaired)} unpaired` : lane.job }}</span>
+      <span v-else class="second job">{{ jobText }}</span>
+      <span v-if="calls" class="counts" data-part="calls">
+        <CountButton
+          :group="calls.all"
+          :text="calls.all.count > 0 ? counted(calls.all.count, 'call') : 'no calls'"
+          :label="`Calls of the ${lane.controller}`"
+          :describe="describeCall"
+        />
+        <CountButton
+          v-if="calls.failed.count > 0"
+          class="error"
+          :group="calls.failed"
+          :text="`${countText(calls.failed.count)} failed`"
+          :label="`Failed calls of the ${lane.controller}`"
+          :describe="describeCall"
+        />
+      </span>
       <span v-if="error" class="failure selectable" :title="error">{{ error }}</span>
     </p>
   </section>
@@ -133,7 +158,7 @@ function choose(pair: Pair, side: Side): void {
 <style scoped>
 .lane {
   display: grid;
-  grid-row: 1 / -1;
+  grid-row: 1 / 8;
   grid-template: subgrid / repeat(var(--pairs), minmax(0, 1fr));
   column-gap: 4px;
   text-align: center;
@@ -186,8 +211,15 @@ function choose(pair: Pair, side: Side): void {
   display: flex;
   grid-row: 4;
   flex-direction: column;
+  margin-block: 6px;
   padding: 2px 4px;
   border-radius: 14px;
+}
+.counts {
+  display: flex;
+  flex-wrap: wrap;
+  justify-content: center;
+  column-gap: var(--space-2);
 }
 .failure {
   display: -webkit-box;

@@ -1,25 +1,30 @@
 <script setup lang="ts">
 import { Boxes, Cloud } from '@lucide/vue'
 import { computed } from 'vue'
-import type { CloudView } from '../../../preload/contract/topics/cloud.ts'
+import { cloudCalls, type CloudView } from '../../../preload/contract/topics/cloud.ts'
 import { useCore } from '../../shared/api/collection.ts'
-import { isAvailable } from '../../shared/bridge/availability.ts'
+import { isAvailable, isOffered } from '../../shared/bridge/availability.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useDebugger } from '../../shared/stores/debugger.ts'
 import type { ComponentInstance } from '../../shared/stores/components.ts'
 import { useRecords, type Part } from '../../shared/stores/part.ts'
+import { usePictureParts } from '../../shared/stores/picture-parts.ts'
 import { showLabs } from '../../shell/labs/labs.ts'
 import DependencyFault from '../picture/DependencyFault.vue'
 import HoldControls from '../debugger/HoldControls.vue'
 import StepPanel from '../debugger/StepPanel.vue'
+import { isGap } from '../now/counts.ts'
+import { useTally } from '../now/use-tally.ts'
 import MarkedText from '../picture/MarkedText.vue'
 import PictureCard from '../picture/PictureCard.vue'
 import { tense } from '../picture/tense.ts'
 import { useOutage } from '../picture/use-outage.ts'
 import { usePlayback } from '../picture/use-playback.ts'
 import { fitting } from '../picture/use-size.ts'
+import { callFigures } from './call-figures.ts'
 import { callCaption, callSteps, mainCall } from './call-text.ts'
 import { faultText } from './cloud-view.ts'
+import CloudCalls from './CloudCalls.vue'
 import CloudLane from './CloudLane.vue'
 import { lanes } from './lanes.ts'
 import { pairsOf, shareColumns } from './pairs.ts'
@@ -61,6 +66,12 @@ const target = computed(
 const marks = { pending: 'pending', done: 'completed', failed: 'failed' } as const
 const state = computed(() => (!props.manager ? 'absent' : props.manager.state === 'down' ? 'down' : 'running'))
 const isCloudLab = computed(() => props.hasProvider || props.manager !== undefined)
+const parts = usePictureParts()
+const minute = useTally(cloudCalls, () => {
+  // A beginner's lesson leaves the figures out.
+  if (record.value || !props.manager || parts.shown !== undefined || !isOffered('observe.tally')) return undefined
+  return { place: props.manager.machine }
+})
 const providerFault = computed(() => {
   if (!isAvailable('observe.topic')) return undefined
   return isCloudLab.value && !props.hasProvider ? 'unreachable' : props.cloud && faultText(props.cloud.trouble)
@@ -78,6 +89,8 @@ const proxyOutage = useOutage('kube-proxy')
 const failsHealthChecks = computed(
   () => proxyOutage.value && pairs.value.service.some(({ resource }) => resource?.failed),
 )
+/** With less room, the lanes' own counts open the calls. */
+const callsHeightMin = 380
 const columnsIn = (width: number) => shareColumns(pairs.value, fitting(width - 150, 97))
 /** A lane with one pair needs room only for its heading, and leaves the rest to long names. */
 const shareOf = (columns: number, count: number): number => Math.min(columns, Math.max(1.6, count))
@@ -95,8 +108,12 @@ const tracksIn = (width: number): string =>
     :playback="playback"
   >
     <template #caption><MarkedText v-if="record || !isLoading" :text="sentence" /></template>
-    <template #default="{ width }">
-      <div class="worlds" :style="{ '--lanes': tracksIn(width) }">
+    <template #default="{ width, height }">
+      <div
+        class="worlds"
+        :class="{ counted: minute && height >= callsHeightMin }"
+        :style="{ '--lanes': tracksIn(width) }"
+      >
         <div class="world cluster" data-part="cluster">
           <div class="legend">
             <b><Boxes :size="15" />Cluster</b>
@@ -127,7 +144,9 @@ const tracksIn = (width: number): string =>
           :step="playback.step ?? 2"
           :manager="state"
           :has-cloud="!!cloud"
+          :calls="minute && !isGap(minute) ? callFigures(minute.rows, lane.kind) : undefined"
         />
+        <CloudCalls v-if="minute && height >= callsHeightMin" class="below" :view="minute" :rows="4" />
       </div>
     </template>
     <template v-if="target && isCloudLab" #debugger><HoldControls :target="target" /></template>
@@ -144,10 +163,19 @@ const tracksIn = (width: number): string =>
   --rim: clamp(4px, 3cqh, 12px);
   display: grid;
   grid-template:
-    var(--edge) var(--half) var(--rim) minmax(52px, 1fr) var(--rim) var(--half) var(--edge) /
+    var(--edge) var(--half) var(--rim) minmax(min-content, 1fr) var(--rim) var(--half) var(--edge) /
     var(--legend) var(--lanes);
   column-gap: var(--gap);
   padding-right: 8px;
+}
+.counted {
+  --edge: clamp(20px, 6cqh, 30px);
+  --half: clamp(38px, 11cqh, 64px);
+  --rim: clamp(4px, 2cqh, 12px);
+  grid-auto-rows: minmax(136px, 30cqh);
+}
+.below {
+  grid-area: 8 / 1 / auto / -1;
 }
 .world {
   display: flex;

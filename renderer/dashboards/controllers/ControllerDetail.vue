@@ -4,10 +4,12 @@ import type { ControllerTopic } from '../../../preload/contract/topics/topics.ts
 import { useTopic } from '../../shared/stores/topic.ts'
 import Panel from '../../shared/design/Panel.vue'
 import VitalRow from '../../shared/design/VitalRow.vue'
+import { groupBy } from '../../../main/explain/objects/group-by.ts'
 import { countText } from '../../../main/text/number.ts'
 import { clockText, durationText } from '../../../main/text/time.ts'
 import { controllerTopic, meanMs } from './controller-view.ts'
 import DesiredState from './DesiredState.vue'
+import { keyText } from './queue-key.ts'
 import ReconcileList from './ReconcileList.vue'
 import { comparisonOf } from './desired-state.ts'
 
@@ -41,6 +43,9 @@ const vitals = computed(() => {
     { label: 'Longest reconcile', value: durationText(queue.workDuration.max) },
   ]
 })
+const errors = computed(() =>
+  [...groupBy(view.value?.lastErrors ?? [], ({ key, error }) => [`${key} ${error}`])].slice(0, 6),
+)
 const comparison = computed(() => comparisonOf(props.topic.slice(controllerTopic.length)))
 </script>
 
@@ -53,9 +58,10 @@ const comparison = computed(() => comparisonOf(props.topic.slice(controllerTopic
     <VitalRow :vitals="vitals" class="vitals" />
     <Panel v-if="view?.lastErrors.length" title="Errors and conflicts" class="failures">
       <ul class="errors" tabindex="0" aria-label="Last errors">
-        <li v-for="error in view.lastErrors.slice(0, 6)" :key="`${error.at} ${error.key}`">
-          <span class="third fact">{{ clockText(error.at) }}</span> <span class="fact">{{ error.key }}</span>
-          <p class="selectable">{{ error.error }}</p>
+        <li v-for="[text, [error, ...repeats]] in errors" :key="text">
+          <span class="third fact">{{ clockText(error!.at) }}</span> <span class="fact">{{ keyText(error!.key) }}</span>
+          <span v-if="repeats.length > 0" class="third">, {{ repeats.length + 1 }} times</span>
+          <p class="selectable">{{ error!.error }}</p>
         </li>
       </ul>
     </Panel>

@@ -2,14 +2,17 @@
 import { computed, watch } from 'vue'
 import type { ControllerTopic } from '../../../preload/contract/topics/topics.ts'
 import { useTopic } from '../../shared/stores/topic.ts'
+import FittedName from '../../shared/design/FittedName.vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import { shortCount } from '../../../main/text/number.ts'
 import { durationText } from '../../../main/text/time.ts'
 import { controllerTopic, meanMs, type ControllerActivity } from './controller-view.ts'
+import { shortName } from './goals.ts'
 
 const props = defineProps<{ processId: string; topic: ControllerTopic; chosen: boolean }>()
 const emit = defineEmits<{ choose: []; known: [facts: ControllerActivity] }>()
 const { value } = useTopic(() => props.processId, props.topic)
+const name = computed(() => props.topic.slice(controllerTopic.length))
 const view = computed(() => value.value)
 watch(
   view,
@@ -39,12 +42,11 @@ const description = computed(
 <template>
   <button class="row" :class="{ chosen }" :aria-current="chosen || undefined" @click="emit('choose')">
     <span class="name"
-      ><StateMark :mark="mark" :size="10" :label="description" /><span
+      ><StateMark :mark="mark" :size="10" :label="description" /><FittedName
         class="fact"
-        :title="topic.slice(controllerTopic.length)"
-        >{{ topic.slice(controllerTopic.length).replace(/-controller$/, '') }}</span
-      ></span
-    >
+        :name="shortName(name)"
+        :title="name"
+    /></span>
     <span class="fact">{{ view ? view.queue.depth + view.queue.processing : '' }}</span>
     <span class="fact">{{ view ? shortCount(view.reconciles) : '' }}</span>
     <span class="fact third">{{ view && view.reconciles ? durationText(meanMs(view.queue.workDuration)) : '–' }}</span>
@@ -55,7 +57,7 @@ const description = computed(
 <style scoped>
 .row {
   display: grid;
-  grid-template-columns: minmax(0, 1fr) 36px 60px 52px 36px;
+  grid-template-columns: minmax(0, 1fr) 44px 72px 56px 42px;
   gap: 8px;
   align-items: center;
   width: 100%;
@@ -78,8 +80,9 @@ const description = computed(
   gap: 9px;
   min-width: 0;
   text-align: left;
-  white-space: normal;
-  overflow-wrap: anywhere;
+}
+.name > .mark {
+  flex: none;
 }
 .failures {
   color: var(--danger);

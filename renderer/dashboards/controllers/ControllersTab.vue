@@ -63,7 +63,7 @@ const chosen = computed(
 .columns {
   display: grid;
   flex: 1;
-  grid-template-columns: minmax(360px, 2fr) minmax(320px, 3fr);
+  grid-template-columns: minmax(500px, 2fr) minmax(400px, 3fr);
   gap: var(--space-3);
   min-height: 560px;
 }
@@ -78,7 +78,7 @@ const chosen = computed(
   top: 0;
   z-index: 1;
   display: grid;
-  grid-template-columns: minmax(0, 1fr) 36px 60px 52px 36px;
+  grid-template-columns: minmax(0, 1fr) 44px 72px 56px 42px;
   gap: 8px;
   padding: 0 var(--space-3);
   border-bottom: 1px solid var(--hairline);
@@ -89,11 +89,11 @@ const chosen = computed(
 .head :first-child {
   text-align: left;
 }
-@container main (max-width: 720px) {
+@container main (max-width: 960px) {
   .columns {
     grid-template-columns: minmax(0, 1fr);
     flex: none;
-    grid-template-rows: 200px 520px;
+    grid-template-rows: 260px 520px;
   }
 }
 </style>

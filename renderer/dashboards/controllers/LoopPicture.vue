@@ -1,14 +1,14 @@
 <script setup lang="ts">
-import { RefreshCw } from '@lucide/vue'
 import { computed } from 'vue'
 import { keyOf } from '../../../main/api/machinery/object.ts'
 import { code, prose } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
-import { isAvailable } from '../../shared/bridge/availability.ts'
+import { isAvailable, isOffered } from '../../shared/bridge/availability.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useDebugger } from '../../shared/stores/debugger.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import type { Part } from '../../shared/stores/part.ts'
+import { usePictureParts } from '../../shared/stores/picture-parts.ts'
 import { objectOf } from '../../shared/stores/story.ts'
 import { useTopic } from '../../shared/stores/topic.ts'
 import { useWork } from '../../shared/stores/work.ts'
@@ -16,14 +16,18 @@ import HoldControls from '../debugger/HoldControls.vue'
 import { wakeTexts } from '../debugger/step-text.ts'
 import StepPanel from '../debugger/StepPanel.vue'
 import { wokenHolds } from '../debugger/woken-holds.ts'
+import { flowWidth } from '../now/counts.ts'
 import MarkedText from '../picture/MarkedText.vue'
 import PictureCard from '../picture/PictureCard.vue'
 import { useOutage } from '../picture/use-outage.ts'
 import { usePlayback } from '../picture/use-playback.ts'
 import { fitting } from '../picture/use-size.ts'
 import type { Wire } from '../picture/wire.ts'
+import ControllerChoice from './ControllerChoice.vue'
 import { goalOf } from './goals.ts'
+import { mainWriter } from './loop-figures.ts'
 import LoopStages from './LoopStages.vue'
+import ManagerOverview from './ManagerOverview.vue'
 import {
   clientText,
   decisiveCounts,
@@ -34,11 +38,11 @@ import {
   wokenLoops,
   writeText,
 } from './reconcile-text.ts'
+import { useLastMinute } from './use-last-minute.ts'
 import type { ShownReconcile } from './use-reconcile.ts'
 import { useWorkloads } from './use-workloads.ts'
 import WokenLoops from './WokenLoops.vue'
 import { standingSentence, workloadControllers } from './workloads.ts'
-import WorkloadTable from './WorkloadTable.vue'
 
 const props = defineProps<{
   part: Part<'reconcile'>
@@ -49,6 +53,7 @@ const props = defineProps<{
 const cluster = useCluster()
 const debug = useDebugger()
 const navigation = useNavigation()
+const parts = usePictureParts()
 const work = useWork()
 const { shown } = props
 const name = computed(() => shown.name)
@@ -81,8 +86,11 @@ const playback = usePlayback(
   () => reconcile.value?.spanId,
   () => (reconcile.value ? reconcileSteps(reconcile.value, shown.object, wake.value) : []),
 )
-/** Without work to show or a chosen controller, the picture is of all workloads. */
+/** Without work to show or a chosen controller, the picture is of all controllers and workloads. */
 const isOverview = computed(() => !reconcile.value && !shown.isPinned)
+/** A beginner's lesson leaves the figures out. */
+const hasFigures = computed(() => isOverview.value && parts.shown === undefined && isOffered('observe.tally'))
+const minute = useLastMinute(() => (hasFigures.value ? props.processId : undefined))
 const ownKind = computed(() =>
   Object.keys(workloadControllers).find((kind) => workloadControllers[kind] === name.value),
 )
@@ -110,8 +118,6 @@ const standing = computed(() =>
     return !isOverview.value && desired + pods.length > 0
   }),
 )
-const hasOwn = computed(() => standing.value.some(({ isSystem }) => !isSystem))
-const failureCount = computed(() => standing.value.filter(({ failure }) => failure).length)
 const workload = computed(() => {
   const key = showsEnd.value && !work.isEarlier ? reconcile.value?.key : undefined
   return key === undefined ? undefined : workloads.all.find(({ object }) => keyOf(object) === key)
@@ -130,7 +136,10 @@ const sentence = computed(() => {
       object: shown.object,
       isPicked: work.picked !== undefined,
     })
-  if (isOverview.value) return standingSentence(standing.value)
+  if (isOverview.value) {
+    const writer = standing.value.some(({ gap, isSystem }) => gap && !isSystem) ? undefined : mainWriter(minute.loops)
+    return prose`${standingSentence(standing.value)}${writer ? prose` Lately, the ${code(writer)} wrote most.` : ''}`
+  }
   if (isDisabled.value) return prose`${actor} does not run in this controller manager.`
   if (hold.value) return prose`${actor} is held. It queues changes, and reconciles one each time you press Step.`
   if (ownKind.value) return standingSentence(standing.value, ownKind.value)
@@ -138,12 +147,14 @@ const sentence = computed(() => {
   return prose`${actor} has ${view.value.queue.depth > 0 ? counted(view.value.queue.depth, 'key') : 'nothing'} in its queue.`
 })
 
-function choose(event: Event): void {
-  const { value } = event.target as HTMLSelectElement
-  navigation.adjust({ path: value ? [value] : [] })
-}
 const wires = computed((): Wire[] => {
-  if (isOverview.value) return []
+  if (isOverview.value) {
+    const writers = minute.loops.filter(({ accepted }) => accepted.count > 0)
+    const largest = Math.max(0, ...writers.map(({ accepted }) => accepted.count))
+    return writers.map(({ key, accepted }) => {
+      return { from: key, to: 'workloads', tone: 'flow', width: flowWidth(accepted.count, largest), straight: true }
+    })
+  }
   const [trigger, writeCount] = [changedKind.value, reconcile.value?.writes.length]
   const wire = (from: string, to: string, step: number, isUsed: unknown): Wire => ({
     from,
@@ -176,7 +187,16 @@ const wires = computed((): Wire[] => {
   >
     <template #caption><MarkedText v-if="!isLoading" :text="sentence" /></template>
     <template #default="{ width, height }">
-      <div v-if="!isLoading" class="layout" :class="{ stepping: hold, present: !reconcile && !hold }">
+      <ManagerOverview
+        v-if="!isLoading && isOverview"
+        :minute="hasFigures ? minute : undefined"
+        :names="names"
+        :running="running"
+        :workloads="standing"
+        :width="width"
+        :height="height"
+      />
+      <div v-else-if="!isLoading" class="layout" :class="{ stepping: hold, present: !reconcile && !hold }">
         <div v-if="reconcile || hold" class="side cause" data-anchor="cause" data-part="cause">
           <h2 class="heading">Woken by</h2>
           <span v-if="wake" class="tile">{{ wake }}</span>
@@ -191,36 +211,12 @@ const wires = computed((): Wire[] => {
           </button>
           <span v-else class="tile missing">{{ reconcile ? otherCauseText(reconcile) : 'Nothing' }}</span>
         </div>
-        <section class="loop" :aria-label="isOverview ? 'Workloads' : name">
-          <header>
-            <RefreshCw :size="14" class="third" />
-            <select
-              class="field"
-              aria-label="Controller"
-              :value="isOverview ? '' : name"
-              data-part="controller"
-              @change="choose"
-            >
-              <option v-if="!reconcile" value="">Workload controllers</option>
-              <option v-for="each in names" :key="each" :value="each">
-                {{ each }}{{ each !== name && debug.holdOf(each) ? ' (held)' : '' }}
-              </option>
-            </select>
-            <span v-if="isOverview" class="second clip">Goal: Each workload has the pods that it wants.</span>
-            <b v-else-if="isDisabled" class="error">Not running</b>
+        <section class="loop" :aria-label="name">
+          <ControllerChoice :names="names" :chosen="name" :offers-all="!reconcile">
+            <b v-if="isDisabled" class="error">Not running</b>
             <span v-else-if="goalOf(name) && hasSlots" class="second">Goal: {{ goalOf(name) }}</span>
-          </header>
-          <WorkloadTable
-            v-if="isOverview"
-            data-part="compare"
-            :workloads="standing"
-            :rows="fitting(height - 126 - (hasOwn ? 18 * failureCount : 48), 34)"
-            :slots-max="fitting(width * 0.3 - 110, 27)"
-          >
-            <p v-if="!hasOwn" class="tile missing none">Create a Deployment, and its pods appear here.</p>
-          </WorkloadTable>
+          </ControllerChoice>
           <LoopStages
-            v-else
             :controller="name"
             :all-writes="showsEnd ? shown.series?.writes : undefined"
             :workload="workload"
@@ -271,12 +267,6 @@ const wires = computed((): Wire[] => {
   grid-template: 'cause loop next' 1fr 'api api api' auto / 140px minmax(0, 1fr) 130px;
   column-gap: var(--space-4);
 }
-.none {
-  display: grid;
-  flex: 3 0 44px;
-  place-items: center;
-  max-height: 84px;
-}
 .layout.present {
   grid-template: 'loop' 1fr 'api' auto / minmax(0, 1fr);
 }
@@ -305,20 +295,6 @@ const wires = computed((): Wire[] => {
   padding: 5px var(--space-3) 6px;
   border: 1px solid var(--hairline-strong);
   border-radius: 14px;
-}
-header {
-  display: flex;
-  align-items: center;
-  gap: var(--space-2);
-}
-header svg {
-  flex: none;
-}
-select {
-  max-width: 45%;
-  min-height: 24px;
-  font-weight: 600;
-  field-sizing: content;
 }
 .api {
   grid-area: api;

@@ -15,6 +15,7 @@ import { unmarked } from '../../../main/text/marked-text.ts'
 import EndSlots from './EndSlots.vue'
 import { goalOf } from './goals.ts'
 import { actionText, decisiveCounts, mainWrites } from './reconcile-text.ts'
+import { keyName, keyText } from './queue-key.ts'
 import ReplicaSlots from './ReplicaSlots.vue'
 import type { Workload } from './workloads.ts'
 import WorkloadTable from './WorkloadTable.vue'
@@ -56,12 +57,11 @@ const found = computed(() => {
   if (writes.value) return writes.value.reason
   return props.reconcile?.error ? 'Not corrected' : 'Nothing to correct'
 })
-const created = computed(() => (writes.value?.action === 'create' ? written.value.map(lastPart) : []))
+const created = computed(() => (writes.value?.action === 'create' ? written.value.map(keyName) : []))
 const moment = computed(() => {
   if (props.workload || !props.reconcile) return tense('now', 'then')
   return props.ending && counts.value ? 'after its work' : 'before it acted'
 })
-const lastPart = (key: string): string => key.slice(key.lastIndexOf('/') + 1)
 </script>
 
 <template>
@@ -98,14 +98,16 @@ const lastPart = (key: string): string => key.slice(key.lastIndexOf('/') + 1)
           v-if="reconcile && taken"
           class="tile lit key"
           :class="{ later: !playback.reached(1) }"
-          :title="`${reconcile.key}: open the trace`"
+          :title="`${keyText(reconcile.key)}: open the trace`"
           @click="openTraceOf(reconcile.spanId)"
         >
-          <ShortName :name="lastPart(reconcile.key)" />
+          <ShortName :name="keyName(reconcile.key)" />
         </button>
-        <span v-for="key in queued" :key="key" class="tile key" :title="key"><ShortName :name="lastPart(key)" /></span>
+        <span v-for="key in queued" :key="key" class="tile key" :title="keyText(key)"
+          ><ShortName :name="keyName(key)"
+        /></span>
         <template #rest>
-          <span v-for="key in waiting.slice(queued.length)" :key="key" class="fact">{{ key }}</span>
+          <span v-for="key in waiting.slice(queued.length)" :key="key" class="fact">{{ keyText(key) }}</span>
           <span v-if="depth > waiting.length" class="second"
             >{{ countText(depth - waiting.length) }} others follow.</span
           >
@@ -140,7 +142,7 @@ const lastPart = (key: string): string => key.slice(key.lastIndexOf('/') + 1)
             v-else-if="workloads.length > 0"
             :workloads="workloads"
             :rows="Math.max(1, rows)"
-            :slots-max="Math.floor(slotsMax / 2)"
+            :slots-max="Math.max(1, Math.floor(slotsMax / 2))"
             is-brief
           />
           <dl v-else-if="goalOf(controller)">

@@ -9,6 +9,8 @@ import MoreItems from '../../shared/design/MoreItems.vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import { clockText, durationText } from '../../../main/text/time.ts'
 import { openTraceOf } from '../../shared/stores/open-trace.ts'
+import FittedName from '../../shared/design/FittedName.vue'
+import { keyText } from './queue-key.ts'
 
 const props = defineProps<{ reconciles: readonly Reconcile[] }>()
 const navigation = useNavigation()
@@ -20,6 +22,17 @@ useEvents(
   () => ({ spanIds: spanIds.value }),
   (writes) => (known.value = new Map(spanIds.value.map((id) => [id, writes[id]]))),
 )
+
+/** Reconciles that succeeded without a write are one line for each key, with the facts of the newest. */
+const lines = computed(() => {
+  const byKey = new Map<string | number, Reconcile & { count: number }>()
+  for (const each of props.reconciles) {
+    const key = !each.error && known.value.get(each.span)?.length === 0 ? each.key : each.span
+    const line = byKey.get(key) ?? byKey.set(key, { ...each, count: 0 }).get(key)!
+    line.count++
+  }
+  return [...byKey.values()]
+})
 
 function remark(span: number): string {
   const writes = known.value.get(span)
@@ -33,10 +46,12 @@ function remark(span: number): string {
     >The controller runs when an object that it watches changes.</EmptyState
   >
   <ul v-else aria-label="Reconciles">
-    <li v-for="{ span, at, key, error, durationMs } in reconciles" :key="span">
+    <li v-for="{ span, at, key, error, durationMs, count } in lines" :key="span">
       <StateMark :mark="error ? 'failed' : 'completed'" :size="10" :label="error ? 'Failed' : 'Completed'" />
       <span class="fact third">{{ clockText(at) }}</span>
-      <button class="fact key" title="Open the trace" @click="openTraceOf(span)">{{ key }}</button>
+      <button class="fact key" title="Open the trace" @click="openTraceOf(span)">
+        <FittedName :name="keyText(key)" />
+      </button>
       <span class="writes">
         <button
           v-for="write in known.get(span)?.slice(0, writesMax)"
@@ -58,7 +73,7 @@ function remark(span: number): string {
             {{ write.title }}{{ write.error && ' (failed)' }}
           </button>
         </MoreItems>
-        <span class="third">{{ remark(span) }}</span>
+        <span class="third">{{ remark(span) }}{{ count > 1 ? `, ${count} times` : '' }}</span>
       </span>
       <span class="fact third duration">{{ durationText(durationMs) }}</span>
     </li>
@@ -75,7 +90,8 @@ li {
   border-bottom: 1px solid var(--hairline);
 }
 .key {
-  overflow-wrap: anywhere;
+  display: flex;
+  min-width: 0;
 }
 .key:hover {
   text-decoration: underline;

@@ -11,12 +11,20 @@ import WorkloadSlots from './WorkloadSlots.vue'
 import { vDraws } from '../../shared/design/v-draws.ts'
 
 /** Desired against actual, with a row for each workload. */
-const props = defineProps<{ workloads: readonly Workload[]; rows: number; slotsMax: number; isBrief?: boolean }>()
+const props = defineProps<{
+  workloads: readonly Workload[]
+  rows: number
+  slotsMax: number
+  isBrief?: boolean
+  /** It leaves out the controller and the kind. */ isNarrow?: boolean
+}>()
 const navigation = useNavigation()
 const shown = computed(() =>
   props.workloads.slice(0, props.workloads.length > props.rows ? Math.max(1, props.rows - 1) : props.rows),
 )
 const rest = computed(() => props.workloads.slice(shown.value.length))
+const hasNamesake = ({ object }: Workload): boolean =>
+  shown.value.some((each) => each.object.kind !== object.kind && each.object.metadata.name === object.metadata.name)
 function markOf({ gap, failure }: Workload): 'failed' | 'pending' | 'running' {
   if (failure) return 'failed'
   return gap ? 'pending' : 'running'
@@ -24,7 +32,7 @@ function markOf({ gap, failure }: Workload): 'failed' | 'pending' | 'running' {
 </script>
 
 <template>
-  <div class="workloads" :class="{ brief: isBrief }">
+  <div class="workloads" :class="{ brief: isBrief, narrow: isNarrow }">
     <div v-if="!isBrief" class="row headings">
       <span class="heading">Workload</span><span class="heading keeper">Its controller</span>
       <span class="heading">Desired</span><span class="heading">Actual</span><span class="heading">Pods</span>
@@ -40,8 +48,12 @@ function markOf({ gap, failure }: Workload): 'failed' | 'pending' | 'running' {
       role="group"
       :aria-label="`${workload.object.kind} ${workload.object.metadata.namespace}/${workload.object.metadata.name}`"
     >
-      <button class="name" @click="navigation.selectObject(referenceTo(workload.object))">
-        <span v-if="!isBrief" class="kind">{{ workload.object.kind }}</span>
+      <button
+        class="name"
+        :title="`${workload.object.kind} ${workload.object.metadata.name}`"
+        @click="navigation.selectObject(referenceTo(workload.object))"
+      >
+        <span v-if="!isBrief && (!isNarrow || hasNamesake(workload))" class="kind">{{ workload.object.kind }}</span>
         <ShortName :name="workload.object.metadata.name" :namespace="workload.object.metadata.namespace" />
       </button>
       <template v-if="!isBrief">
@@ -52,7 +64,7 @@ function markOf({ gap, failure }: Workload): 'failed' | 'pending' | 'running' {
         <b class="fact actual">{{ countText(workload.pods.length) }}</b>
       </template>
       <div class="pods">
-        <WorkloadSlots :workload="workload" :max="slotsMax" />
+        <WorkloadSlots v-if="slotsMax > 0" :workload="workload" :max="slotsMax" />
         <span class="done">{{ doneText(workload) }}</span>
       </div>
       <p v-if="!isBrief" class="gap" :title="workload.failure">
@@ -146,13 +158,11 @@ button:hover {
 .failure {
   grid-column: 1 / -1;
 }
-@container picture (max-width: 960px) {
-  .row {
-    grid-template-columns: minmax(0, 5fr) 52px 44px minmax(0, 5fr) 100px;
-    column-gap: var(--space-2);
-  }
-  .keeper {
-    display: none;
-  }
+.narrow .row {
+  grid-template-columns: minmax(0, 1fr) 50px 42px minmax(104px, calc(30% - 10px)) 96px;
+  column-gap: var(--space-2);
+}
+.narrow .keeper {
+  display: none;
 }
 </style>

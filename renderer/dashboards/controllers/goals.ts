@@ -45,6 +45,6 @@ const goals: Readonly<Record<string, string>> = {
   'volumeattributesclass-protection': 'A VolumeAttributesClass in use is not removed.',
 }
 
-const shortName = (controller: string): string => controller.replace(/-controller$/, '')
+export const shortName = (controller: string): string => controller.replace(/-controller$/, '')
 
 export const goalOf = (controller: string): string => goals[shortName(controller)] ?? ''

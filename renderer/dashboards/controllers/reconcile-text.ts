@@ -3,6 +3,7 @@ import type { Comparison } from '../../../preload/contract/topics/controllers.ts
 import { code, prose, unmarked, type Prose } from '../../../main/text/marked-text.ts'
 import { counted, countText, kindCount } from '../../../main/text/number.ts'
 import { markedName } from '../picture/marked-name.ts'
+import { keyText } from './queue-key.ts'
 import { listText } from '../picture/words.ts'
 
 /** The reconciles of one subject that made the same correction. */
@@ -87,7 +88,7 @@ export function decisiveCounts(
 }
 
 function findingText(reconcile: ObservedReconcile, group: WriteGroup | undefined): Prose {
-  const key = markedName(reconcile.key)
+  const key = markedName(keyText(reconcile.key))
   const comparison = decisiveCounts(reconcile, group)
   if (!comparison) return group?.reason ? prose`found that ${group.reason}` : prose`checked ${key}`
   const joint = comparison.replicaSets?.hasCurrent ? ', and' : ' and'
@@ -105,7 +106,7 @@ export interface CaptionScope {
 
 /** Words a reconcile as the dashboard's sentence. The picture has its reason, its error and the loops that it woke. */
 export function reconcileCaption(reconcile: ObservedReconcile, { series, object, isPicked }: CaptionScope = {}): Prose {
-  const [actor, key] = [prose`The ${code(reconcile.controller)}`, markedName(reconcile.key)]
+  const [actor, key] = [prose`The ${code(reconcile.controller)}`, markedName(keyText(reconcile.key))]
   const group = mainWrites(reconcile, object)
   const counts = decisiveCounts(reconcile, group)
   const isCorrection = group !== undefined && group.action !== 'status'

@@ -113,6 +113,7 @@ const pod = computed(() => {
 <style scoped>
 .why {
   display: grid;
+  grid-template-columns: minmax(0, 1fr);
   gap: var(--space-3);
   padding: var(--space-3);
 }

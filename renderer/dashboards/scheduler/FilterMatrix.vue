@@ -71,7 +71,6 @@ table {
   border-collapse: collapse;
 }
 thead th {
-  max-width: 84px;
   padding: 2px 6px 6px;
   color: var(--text-third);
   font-weight: 400;

@@ -121,7 +121,7 @@ function drop(event: DragEvent): void {
 <style scoped>
 .picture .verdict {
   display: grid;
-  flex: 1;
+  flex: 1 0 auto;
   grid-template-columns: var(--columns);
   align-items: center;
   gap: var(--space-3);

@@ -78,7 +78,14 @@ function choose(pod: string): void {
       <i v-if="isLit" class="step">1</i>Queue {{ tense('now', 'then') }} <small>pods without a node</small>
     </h2>
     <DependencyFault component="api-server" />
-    <QueueTray label="Waiting pods" :count="waiting.count" :shown="shown.length" :held="held" empty="No pod is waiting">
+    <QueueTray
+      label="Waiting pods"
+      :count="waiting.count"
+      :shown="shown.length"
+      :held="held"
+      empty="No pod is waiting"
+      data-anchor="tray"
+    >
       <PodChip
         v-for="pod in shown"
         :key="pod"

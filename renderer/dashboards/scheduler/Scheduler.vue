@@ -49,7 +49,12 @@ const suggestions: readonly Suggestion[] = [
 <template>
   <ComponentDashboard :instance="instance" :tabs="view.tabs!" :suggestions="suggestions">
     <ElectionPicture v-if="election" :election="election" target="scheduler" />
-    <SchedulerPicture v-else :shown="shown" :queues="instance.chosen?.state === 'running' ? queues : undefined" />
+    <SchedulerPicture
+      v-else
+      :shown="shown"
+      :process-id="instance.processId"
+      :queues="instance.chosen?.state === 'running' ? queues : undefined"
+    />
     <template #decisions><DecisionsTab :decisions="decisions" :chosen="detailed" :queues="queues" /></template>
     <template #metrics><ChartGrid :source="instance.processId" :charts="charts" /></template>
   </ComponentDashboard>

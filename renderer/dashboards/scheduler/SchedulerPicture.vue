@@ -6,11 +6,13 @@ import { code, prose } from '../../../main/text/marked-text.ts'
 import type { QueuesView } from '../../../preload/contract/topics/scheduler.ts'
 import { unsetRequestNote } from '../../../main/api/machinery/decision-reason.ts'
 import { counted } from '../../../main/text/number.ts'
-import { requestsOf } from '../../shared/api/node-fill.ts'
+import { isOffered } from '../../shared/bridge/availability.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useDebugger } from '../../shared/stores/debugger.ts'
+import { usePictureParts } from '../../shared/stores/picture-parts.ts'
 import HoldControls from '../debugger/HoldControls.vue'
 import StepPanel from '../debugger/StepPanel.vue'
+import { flowWidth, periodText } from '../now/counts.ts'
 import { markedName } from '../picture/marked-name.ts'
 import MarkedText from '../picture/MarkedText.vue'
 import PictureCard from '../picture/PictureCard.vue'
@@ -25,15 +27,17 @@ import OtherNode from './OtherNode.vue'
 import OtherVerdicts from './OtherVerdicts.vue'
 import PodColumn from './PodColumn.vue'
 import PodRequests from './PodRequests.vue'
+import SchedulerOverview from './SchedulerOverview.vue'
 import { outcomeMark } from './scheduler-views.ts'
-import { fitsNowhere, standingSentence, waitingPods, waitReasons } from './standing.ts'
-import StandingNodes from './StandingNodes.vue'
+import { fitsNowhere, standingSentence, waitingPods } from './standing.ts'
 import type { ShownDecision } from './use-decision.ts'
+import { useLastMinute } from './use-last-minute.ts'
 import { draggedPodType, usePlacement } from './use-placement.ts'
 
-const props = defineProps<{ shown: ShownDecision; queues: QueuesView | undefined }>()
+const props = defineProps<{ shown: ShownDecision; queues: QueuesView | undefined; processId: string | undefined }>()
 const cluster = useCluster()
 const debug = useDebugger()
+const parts = usePictureParts()
 const placement = usePlacement(
   () => [...(props.queues?.backoff ?? []), ...(props.queues?.unschedulable ?? [])].map(({ pod }) => pod),
   () => props.shown.isChosen,
@@ -45,6 +49,19 @@ const isHeld = computed(() => debug.holdOf('scheduler') !== undefined)
 const waiting = computed(() => waitingPods((cluster.podsByNode.get('') ?? []) as Pod[]))
 /** The waiting pod whose reason the present shows. */
 const stuck = computed(() => (decision.value ? undefined : (waiting.value.find(fitsNowhere) ?? waiting.value[0])))
+/** A beginner's lesson leaves the figures out. */
+const hasFigures = computed(() => !decision.value && parts.shown === undefined && isOffered('observe.tally'))
+const minute = useLastMinute(() => (hasFigures.value ? props.processId : undefined))
+const queue = computed(() => ({
+  pending: waiting.value.map(keyOf),
+  queues: isHeld.value ? props.queues : undefined,
+  placed: manual.value ? [] : props.shown.placed,
+  placedCount: manual.value ? 0 : props.shown.placedCount,
+  chosen: decision.value?.pod ?? (stuck.value && keyOf(stuck.value)),
+  isLit: decision.value !== undefined,
+  placement,
+  held: isHeld.value,
+}))
 const sentence = computed(() => {
   if (manual.value) {
     const pod = markedName(manual.value.pod)
@@ -53,7 +70,9 @@ const sentence = computed(() => {
       : prose`Pod ${pod} waits for the held scheduler. Drag it onto a node, or press Step.`
   }
   if (decision.value) return decisionCaption(decision.value, props.shown.isChosen ? 0 : props.shown.placedCount)
-  return standingSentence(waiting.value)
+  const { figures, view } = minute
+  if (waiting.value.length > 0 || figures?.meanSeconds === undefined) return standingSentence(waiting.value)
+  return prose`${standingSentence([])} It placed ${counted(figures.placed.count, 'pod')} ${periodText(view!)}.`
 })
 const mark = computed(() => {
   if (decision.value) return manual.value ? undefined : outcomeMark(decision.value.outcome)
@@ -82,7 +101,16 @@ const preFiltered = computed(() => {
   return `Ruled out beforehand, ${counted(nodeCount - evaluated, 'node')}: ${reason} (${found.plugin}).`
 })
 const wires = computed((): Wire[] => {
-  if (!decision.value) return [{ from: 'source', to: 'pod' }]
+  if (!decision.value) {
+    const placed = [...(minute.figures?.byNode?.values() ?? [])]
+    const largest = Math.max(0, ...placed.map(({ count }) => count))
+    return placed.map(({ key, count }) => ({
+      from: 'tray',
+      to: `node ${key}`,
+      tone: 'flow',
+      width: flowWidth(count, largest),
+    }))
+  }
   const { scored = [], rejected = [], node: chosen } = decision.value
   const to = (node: string): Wire => ({ from: 'pod', to: `node ${node}`, plain: true })
   if (manual.value)
@@ -119,20 +147,20 @@ const wires = computed((): Wire[] => {
   >
     <template #caption><MarkedText v-if="!isLoading" :text="sentence" /></template>
     <template #default="{ width, height }">
-      <div v-if="!isLoading" class="layout" :class="{ present: !decision, waits: stuck }">
-        <PodColumn
-          :pending="waiting.map(keyOf)"
-          :queues="isHeld ? queues : undefined"
-          :placed="manual ? [] : shown.placed"
-          :placed-count="manual ? 0 : shown.placedCount"
-          :chosen="decision?.pod ?? (stuck && keyOf(stuck))"
-          :is-lit="decision !== undefined"
-          :placement="placement"
-          :held="isHeld"
-          :rows="width > 960 ? fitting(height - 66, 28) : 1"
-        />
+      <SchedulerOverview
+        v-if="!isLoading && !decision"
+        v-slot="{ rows }"
+        :minute="hasFigures ? minute : undefined"
+        :waiting="waiting"
+        :stuck="stuck"
+        :width="width"
+        :height="height"
+      >
+        <PodColumn v-bind="queue" :rows="rows" />
+      </SchedulerOverview>
+      <div v-else-if="decision" class="layout">
+        <PodColumn v-bind="queue" :rows="width > 960 ? fitting(height - 66, 28) : 1" />
         <PodRequests
-          v-if="decision"
           class="lit"
           :pod="decision.pod"
           :uid="decision.uid"
@@ -141,24 +169,7 @@ const wires = computed((): Wire[] => {
           :draggable="isPlacing"
           @dragstart="$event.dataTransfer!.setData(draggedPodType, decision.pod)"
         />
-        <PodRequests
-          v-else-if="stuck"
-          :class="{ broken: fitsNowhere(stuck) }"
-          :pod="keyOf(stuck)"
-          :milli-cpu="requestsOf(stuck).cpu"
-          :memory="requestsOf(stuck).memory"
-        >
-          <span class="second">Why it has no node</span>
-          <p v-for="reason in waitReasons(stuck)" :key="reason" class="reason" data-part="reason">{{ reason }}</p>
-        </PodRequests>
-        <StandingNodes
-          v-if="!decision"
-          class="nodes"
-          :max="rowCount(height)"
-          :height="height"
-          :pod-columns="width > 960 ? Math.max(1, fitting(width - (stuck ? 990 : 762), 130)) : 1"
-        />
-        <div v-else class="nodes" data-part="nodes">
+        <div class="nodes" data-part="nodes">
           <div class="headings">
             <h2 class="heading">Nodes</h2>
             <span class="heading clip" title="Allocatable resources, less the requests of the node’s pods"
@@ -224,13 +235,6 @@ const wires = computed((): Wire[] => {
   grid-template-columns: 224px 150px minmax(0, 1fr);
   gap: 28px;
 }
-.present {
-  grid-template-columns: 224px minmax(0, 1fr);
-}
-.present.waits {
-  grid-template-columns: 224px 200px minmax(0, 1fr);
-}
-.reason,
 .note {
   overflow-wrap: anywhere;
 }
@@ -275,8 +279,7 @@ const wires = computed((): Wire[] => {
   place-items: center;
 }
 @container picture (max-width: 960px) {
-  .layout,
-  .present.waits {
+  .layout {
     --columns: 120px 112px 46px minmax(0, 1fr);
     grid-template-columns: 150px minmax(440px, 1fr);
     grid-template-rows: auto 1fr;

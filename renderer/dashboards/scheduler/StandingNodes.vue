@@ -8,14 +8,24 @@ import { fillOf, type NodeFill } from '../../shared/api/node-fill.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
 import { memoryText } from '../../shared/format/resources.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
+import CountButton from '../now/CountButton.vue'
+import { groupOf } from '../now/counts.ts'
 import MeterBar from '../picture/MeterBar.vue'
 import NodeName from '../picture/NodeName.vue'
 import PodChip from '../picture/PodChip.vue'
 import { millicoreText } from './node-rows.ts'
+import { describePlacement, type PlacementFigures } from './placement-figures.ts'
 import { isUsersPod, nodeBarrier } from './standing.ts'
 
 /** The nodes as they stand: their free room, whether they take new pods, and the pods that they have. */
-const props = defineProps<{ max: number; height: number; podColumns: number }>()
+const props = defineProps<{
+  max: number
+  width: number
+  height: number
+  /** The last minute's placements by node, if they are known. */
+  placed: PlacementFigures['byNode']
+  hasWires: boolean
+}>()
 const cluster = useCluster()
 const resources = [
   { name: 'CPU', key: 'cpu', text: millicoreText },
@@ -38,10 +48,13 @@ const metersOf = ({ requested, allocatable }: NodeFill) =>
     const label = `${name} requests: ${text(used)} of ${text(total)}`
     return { name, free: text(Math.max(0, total - used)), bar: { label, used, total } }
   })
+const isNarrow = computed(() => props.width < 720)
+/** Where a pod's name would not be readable, the pods are only counted. */
+const podColumns = computed(() => Math.max(0, Math.floor((props.width - (isNarrow.value ? 440 : 540)) / 170)))
 /** The places for pods in a node's row. The last one counts the rest. */
 const podsMax = computed(() => {
   const lines = Math.floor(((props.height - 60) / shown.value.length - 8) / 26)
-  return props.podColumns * Math.min(3, Math.max(1, lines)) - 1
+  return Math.max(0, podColumns.value * Math.min(3, Math.max(1, lines)) - 1)
 })
 const rows = computed(() =>
   shown.value.map((node) => {
@@ -54,15 +67,23 @@ const rows = computed(() =>
 </script>
 
 <template>
-  <div class="standing-nodes" data-part="nodes">
+  <div class="standing-nodes" :class="{ narrow: isNarrow, counted: placed }" data-part="nodes">
     <div class="row headings">
       <h2 class="heading">Nodes</h2>
       <span class="heading" title="Allocatable resources, less the requests of the node’s pods"
-        >Free room <small>after pods’ requests</small></span
+        >Free room <small v-if="!isNarrow">after pods’ requests</small></span
       >
-      <span class="heading">Pods on the node</span>
+      <span v-if="placed" class="heading" title="Pods that it placed here in the counted minute">Placed</span>
+      <span class="heading">Pods</span>
     </div>
-    <div v-for="row in rows" :key="row.name" class="tile row node" role="group" :aria-label="`Node ${row.name}`">
+    <div
+      v-for="row in rows"
+      :key="row.name"
+      class="tile row node"
+      role="group"
+      :aria-label="`Node ${row.name}`"
+      :data-anchor="hasWires ? `node ${row.name}` : undefined"
+    >
       <div>
         <NodeName :name="row.name" />
         <p class="barrier second" :title="row.barrier" data-part="filter">
@@ -79,7 +100,13 @@ const rows = computed(() =>
           >
         </template>
       </div>
-      <div class="pods" :style="{ '--pod-columns': podColumns }">
+      <CountButton
+        v-if="placed"
+        :group="placed.get(row.name) ?? groupOf([])"
+        :label="`Pods placed on ${row.name}`"
+        :describe="describePlacement"
+      />
+      <div class="pods" :style="{ '--pod-columns': Math.max(1, podColumns) }">
         <PodChip v-for="pod in row.own.slice(0, podsMax)" :key="pod" :pod="pod" />
         <MoreItems
           :count="row.own.length - podsMax"
@@ -107,7 +134,7 @@ const rows = computed(() =>
 }
 .row {
   display: grid;
-  grid-template-columns: minmax(120px, 210px) minmax(190px, 230px) minmax(120px, 1fr);
+  grid-template-columns: minmax(120px, 190px) 220px var(--placed,) minmax(100px, 1fr);
   align-items: center;
   gap: var(--space-4);
 }
@@ -118,9 +145,9 @@ const rows = computed(() =>
   padding: 0 9px;
 }
 .picture .node {
-  flex: 1;
+  flex: 1 0 auto;
   max-height: 110px;
-  padding-block: 0;
+  padding-block: 1px;
 }
 .barrier {
   display: flex;
@@ -136,7 +163,7 @@ const rows = computed(() =>
 }
 .meters {
   display: grid;
-  grid-template-columns: auto minmax(0, 1fr) 76px;
+  grid-template-columns: auto minmax(0, 1fr) 82px;
   align-items: center;
   gap: 0 6px;
   white-space: nowrap;
@@ -148,10 +175,11 @@ const rows = computed(() =>
   gap: 2px 6px;
   white-space: nowrap;
 }
-@container picture (max-width: 960px) {
-  .row {
-    grid-template-columns: minmax(110px, 1fr) 176px minmax(120px, 1fr);
-    gap: var(--space-2);
-  }
+.counted {
+  --placed: 46px;
+}
+.narrow .row {
+  grid-template-columns: minmax(96px, 1fr) 176px var(--placed,) minmax(100px, 1fr);
+  gap: var(--space-2);
 }
 </style>
