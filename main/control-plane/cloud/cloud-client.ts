@@ -39,14 +39,14 @@ const operations: Readonly<Record<string, Readonly<Record<string, CloudOperation
 }
 
 /** Makes a transport to the cloud count the calls of a process. */
-export function countingCalls({ kernel, machine, scope, clock }: Process, transport: HttpTransport): HttpTransport {
+export function countingCalls({ kernel, machine, scope }: Process, transport: HttpTransport): HttpTransport {
   const tally = kernel.tallies.open(cloudCalls, machine.name, scope)
   return {
     request(request, options) {
       const [, , collection = '', name = ''] = request.path.split('/')
-      const [operation, from] = [operations[collection]![request.method]!, clock.now()]
+      const operation = operations[collection]![request.method]!
       const count = (code: string): void => {
-        if (!scope.closed) tally.add({ operation, code, name }, clock.now() - from)
+        if (!scope.closed) tally.add({ operation, code, name })
       }
       const pending = transport.request(request, options)
       // The caller gets the same promise, so that counting does not change when it continues.

@@ -2,7 +2,7 @@ import type { Prose } from '../../../main/text/marked-text.ts'
 import { tallyKind } from '../tally.ts'
 
 /**
- * The cloud controller manager's finished calls, with their ms. `code` is the HTTP status, or '' without an answer, and
+ * The cloud controller manager's finished calls. `code` is the HTTP status, or '' without an answer, and
  * `name` is that of the cloud resource, or '' for a list.
  */
 export const cloudCalls = tallyKind({ id: 'cloud-calls', labels: ['operation', 'code'], names: ['name'] })

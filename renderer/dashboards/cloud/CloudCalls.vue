@@ -1,15 +1,14 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { durationText } from '../../../main/text/time.ts'
 import type { TallyView } from '../../../preload/contract/tally.ts'
 import CountBars from '../now/CountBars.vue'
-import { groupsOf, isGap, periodText, type Group } from '../now/counts.ts'
+import { isGap, periodText, type Group } from '../now/counts.ts'
 import TrendLine from '../now/TrendLine.vue'
-import { describeCall, hasFailed, type CallLabel } from './call-figures.ts'
+import { describeCall, hasFailed, operationFigures, type CallLabel } from './call-figures.ts'
 
 /** The last minute's calls to the cloud, by operation, and their trend. */
 const props = defineProps<{ view: TallyView<CallLabel>; rows: number }>()
-const operations = computed(() => groupsOf(props.view.rows, ({ labels }) => labels.operation))
+const operations = computed(() => operationFigures(props.view.rows))
 
 function toneOf({ key, rows }: Group<CallLabel>): 'failed' | 'routine' | undefined {
   if (rows.some(hasFailed)) return 'failed'
@@ -38,9 +37,6 @@ function toneOf({ key, rows }: Group<CallLabel>): 'failed' | 'routine' | undefin
       >
         <template #name="{ group }"
           ><span class="fact">{{ group.key }}</span></template
-        >
-        <template #note="{ group }"
-          ><span>{{ durationText(group.sum / group.count) }} on average</span></template
         >
       </CountBars>
     </div>

@@ -1,7 +1,7 @@
 /** The figures of the cloud controller manager's last minute. */
 import type { LabelOf, TallyRow } from '../../../preload/contract/tally.ts'
 import type { cloudCalls, CloudPairKind } from '../../../preload/contract/topics/cloud.ts'
-import { groupOf, type Group } from '../now/counts.ts'
+import { groupOf, groupsOf, type Group } from '../now/counts.ts'
 
 export type CallLabel = LabelOf<typeof cloudCalls>
 type CallRow = TallyRow<CallLabel>
@@ -22,6 +22,9 @@ export function callFigures(rows: readonly CallRow[], kind: CloudPairKind): Call
   const own = rows.filter(({ labels }) => labels.operation.includes(resources[kind]))
   return { all: groupOf(own), failed: groupOf(own.filter(hasFailed)) }
 }
+
+export const operationFigures = (rows: readonly CallRow[]): Group<CallLabel>[] =>
+  groupsOf(rows, ({ labels }) => labels.operation)
 
 export function describeCall(row: CallRow): string {
   const { operation, name, code } = row.labels
