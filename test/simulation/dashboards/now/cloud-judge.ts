@@ -1,3 +1,4 @@
+import { noCloudFaults } from '../../../../main/control-plane/cloud/cloud-api.ts'
 import { cloudCalls } from '../../../../preload/contract/topics/cloud.ts'
 import { callFigures, operationFigures } from '../../../../renderer/dashboards/cloud/call-figures.ts'
 import { countedMs } from '../../../../renderer/dashboards/now/counts.ts'
@@ -15,7 +16,7 @@ export const judge: NowJudge = {
     let readings = 0
     return ({ from, to, tally, check }) => {
       // The provider fails half of its calls for a while.
-      if (++readings <= 2) lab.cluster.fault({ type: 'cloudTrouble', latencyMs: 0, errorRate: readings === 1 ? 0.5 : 0 })
+      if (++readings <= 2) lab.cluster.fault({ type: 'cloudTrouble', trouble: { ...noCloudFaults, errorRate: readings === 1 ? 0.5 : 0 } })
 
       const all = seen.answers().flatMap(({ request: { method, path }, status, time }) => {
         const collection = /^\/v1\/([^/]+)/.exec(path)?.[1]
