@@ -216,13 +216,14 @@ test('wording: a dashboard that did nothing for a command shows the present, and
   await type('clear; kubectl run Bad_Name --image=nginx')
   await storyLine(page).filter({ hasText: 'Bad_Name' }).locator('.outcome.failed').waitFor()
   await go('scheduler')
-  const present = /^ ?Now No pod is waiting for a node\. Your last command /
+  const present =
+    /^ ?Now No pod is waiting for a node\.(?: It placed \d+ pods? in the last minute\.)? Your last command /
   await textOf(picture).toMatch(present)
   expect(await storyLine(page).count()).toBe(0)
   await switchSide(page, 'Earlier work').click()
   await textOf(picture).toMatch(/^ ?At \d.*bound web-\S+ to worker/)
   await switchSide(page, 'Now').click()
-  await textOf(picture).toMatch(/^ ?Now No pod is waiting for a node\.(?! Your last command)/)
+  await textOf(picture).toMatch(/^ ?Now No pod is waiting for a node\.(?!.*Your last command)/)
   await go('map')
 })
 

@@ -16,7 +16,8 @@ export const judge: NowJudge = {
     let readings = 0
     return ({ from, to, tally, check }) => {
       // The provider fails half of its calls for a while.
-      if (++readings <= 2) lab.cluster.fault({ type: 'cloudTrouble', trouble: { ...noCloudFaults, errorRate: readings === 1 ? 0.5 : 0 } })
+      if (++readings <= 2)
+        lab.cluster.fault({ type: 'cloudTrouble', trouble: { ...noCloudFaults, errorRate: readings === 1 ? 0.5 : 0 } })
 
       const all = seen.answers().flatMap(({ request: { method, path }, status, time }) => {
         const collection = /^\/v1\/([^/]+)/.exec(path)?.[1]

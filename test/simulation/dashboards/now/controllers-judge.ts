@@ -1,7 +1,12 @@
 import type { ReconcileRecord } from '../../../../main/api/client/reconcile-record.ts'
 import { requestInfoOf } from '../../../../main/control-plane/apiserver/request-info/request-info.ts'
 import { controllerReconciles, controllerWrites } from '../../../../preload/contract/topics/controllers.ts'
-import { idleLoops, loopFigures, mainWriter, writeFigures } from '../../../../renderer/dashboards/controllers/loop-figures.ts'
+import {
+  idleLoops,
+  loopFigures,
+  mainWriter,
+  writeFigures,
+} from '../../../../renderer/dashboards/controllers/loop-figures.ts'
 import { countedMs } from '../../../../renderer/dashboards/now/counts.ts'
 import { between, place, shownTrend, witness } from './manager-witness.ts'
 import type { NowJudge } from './reading.ts'
@@ -42,7 +47,8 @@ export const judge: NowJudge = {
         // The manager's own clients renew its Lease, and get the controllers their credentials.
         if (request.method === 'GET' || ['leader-election', 'tokens', name].includes(controller)) return []
         const { verb, resource, subresource } = requestInfoOf(request.method, request.path)
-        const action = resource === 'events' ? 'recorded events' : `${done[verb]} ${resource}${subresource && `/${subresource}`}`
+        const action =
+          resource === 'events' ? 'recorded events' : `${done[verb]} ${resource}${subresource && `/${subresource}`}`
         return { controller, status, action }
       })
       const accepted = writes.filter(({ status }) => status < 400)
@@ -55,10 +61,18 @@ export const judge: NowJudge = {
       )
 
       const loops = loopFigures(view.rows, writeView.rows, process?.view('queue-depths'))
-      const worked = new Set([...[...synced, ...writes].map(({ controller }) => controller), ...running.filter(depthOf)])
-      check('controllers that worked', loops.map(({ key }) => key), [...worked].sort())
+      const worked = new Set([
+        ...[...synced, ...writes].map(({ controller }) => controller),
+        ...running.filter(depthOf),
+      ])
+      check(
+        'controllers that worked',
+        loops.map(({ key }) => key),
+        [...worked].sort(),
+      )
       check('idle controllers', idleLoops(running, loops).length, running.filter((each) => !worked.has(each)).length)
-      const of = <T extends { controller: string }>(work: T[], key: string) => work.filter((each) => each.controller === key)
+      const of = <T extends { controller: string }>(work: T[], key: string) =>
+        work.filter((each) => each.controller === key)
       for (const loop of loops) {
         const { key } = loop
         check(`reconciles of ${key}`, loop.reconciles.count, of(synced, key).length)

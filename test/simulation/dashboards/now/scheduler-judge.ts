@@ -26,7 +26,12 @@ export const judge: NowJudge = {
         if (!request.path.endsWith('/binding') || status >= 400) return []
         const { metadata, target } = request.body
         const { queuedAt } = firstAttempts.findLast((each) => each.uid === metadata.uid && each.time <= sentAt)!
-        return { time, pod: `${metadata.namespace}/${metadata.name}`, node: target.name, seconds: (time - queuedAt) / 1_000 }
+        return {
+          time,
+          pod: `${metadata.namespace}/${metadata.name}`,
+          node: target.name,
+          seconds: (time - queuedAt) / 1_000,
+        }
       })
       const [view, attempts] = [tally(podPlacements, { place }), tally(schedulingAttempts, { place })]
       check('time counted', [countedMs(view), countedMs(attempts)], [seen.ranMs(from, to), seen.ranMs(from, to)])
@@ -39,7 +44,9 @@ export const judge: NowJudge = {
       check('mean time', takenText(meanSeconds ?? 0), takenText(total / (bound.length || 1)))
       for (const node of new Set([...byNode!.keys(), ...bound.map((each) => each.node)]))
         check(`placed on ${node}`, byNode!.get(node)?.count, bound.filter((each) => each.node === node).length)
-      const failures = between(seen.lines, from, to).filter(({ text }) => /^"(Unable to schedule|Error scheduling) pod/.test(text))
+      const failures = between(seen.lines, from, to).filter(({ text }) =>
+        /^"(Unable to schedule|Error scheduling) pod/.test(text),
+      )
       check('failed attempts', failed.count, failures.length)
 
       const process = seen.process()
