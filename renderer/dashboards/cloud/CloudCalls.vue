@@ -40,7 +40,7 @@ function toneOf({ key, rows }: Group<CallLabel>): 'failed' | 'routine' | undefin
         >
       </CountBars>
     </div>
-    <TrendLine :view="view" heading="Calls a minute" :per-ms="60_000" />
+    <TrendLine :view="view" heading="Calls a minute" counts-minutes />
   </div>
 </template>
 

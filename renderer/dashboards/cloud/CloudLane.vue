@@ -203,6 +203,9 @@ function choose(pair: Pair, side: Side): void {
 [data-part='routes'] .short-name {
   letter-spacing: -0.06em;
 }
+.half > .short-name {
+  justify-content: center;
+}
 .half > * {
   max-width: 100%;
 }

@@ -80,9 +80,9 @@ export function pairsOf(
 
 export const isUnpaired = ({ object, resource }: Pair): boolean => !object !== !resource
 
-/** Counts the pairs that have both halves, and no change that is under way or has failed. */
+/** Counts the pairs that have both halves, and whose last change did not fail. */
 export const pairsInStep = (pairs: readonly Pair[]): number =>
-  pairs.filter(({ object, resource, action }) => object && resource && (action?.state ?? 'done') === 'done').length
+  pairs.filter(({ object, resource, action }) => object && resource && action?.state !== 'failed').length
 
 /** The pairs that fit, in their own order. The one in the caption comes first for a place, then those out of step. */
 export function shownPairs(pairs: readonly Pair[], count: number, focus: CloudAction | undefined): Pair[] {

@@ -37,11 +37,15 @@ const room = computed(() => {
   if (isStacked.value) return { loops: height * 0.55, api: height * 0.45, apiWidth: width }
   return { loops: height, api: height, apiWidth: width * 0.47 }
 })
+/** Each box then drops a detail, so that the names stay whole. */
+const isTight = computed(() => room.value.apiWidth < 590)
 const hasTrend = computed(() => room.value.loops >= 320)
-const loopRows = computed(() => Math.max(2, fitting(room.value.loops - 108 - (hasTrend.value ? 112 : 0), 34)))
+const loopRows = computed(() =>
+  Math.max(2, fitting(room.value.loops - 108 - (hasTrend.value ? 112 : 0), isTight.value ? 50 : 34)),
+)
 const workloadRows = computed(() => {
   const failures = props.workloads.filter(({ failure }) => failure).length
-  return Math.max(2, fitting(room.value.api - 96 - (hasOwn.value ? 18 * failures : 48), 34))
+  return Math.max(2, fitting(room.value.api - (isTight.value ? 136 : 116) - (hasOwn.value ? 18 * failures : 48), 34))
 })
 </script>
 
@@ -61,11 +65,12 @@ const workloadRows = computed(() => {
           :idle="idleLoops(running, minute.loops)"
           :rows="loopRows"
           :has-queues="minute.hasQueues"
+          :is-tight="isTight"
         />
         <p v-else class="tile missing none loops" data-part="worked">
           Nothing was counted in this minute. The controllers did not run here, or it is too long ago.
         </p>
-        <TrendLine v-if="hasTrend" :view="view" heading="Reconciles a minute" :per-ms="60_000" />
+        <TrendLine v-if="hasTrend" :view="view" heading="Reconciles a minute" counts-minutes />
       </template>
     </section>
     <section
@@ -110,7 +115,8 @@ const workloadRows = computed(() => {
         :workloads="workloads"
         :rows="workloadRows"
         :is-narrow="room.apiWidth <= 960"
-        :slots-max="Math.floor((room.apiWidth * 0.3 - 125) / 27)"
+        :is-tight="isTight"
+        :slots-max="isTight ? 0 : Math.floor((room.apiWidth * 0.3 - 125) / 27)"
       >
         <p v-if="!hasOwn" class="tile missing none">Create a Deployment, and its pods appear here.</p>
       </WorkloadTable>

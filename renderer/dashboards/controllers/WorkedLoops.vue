@@ -16,6 +16,8 @@ const props = defineProps<{
   /** How many fit. */
   rows: number
   hasQueues: boolean
+  /** What each wrote goes on a second line. */
+  isTight: boolean
 }>()
 const navigation = useNavigation()
 const ordered = useSteadyOrder(() => props.loops)
@@ -25,7 +27,7 @@ const choose = (name: string): void => navigation.adjust({ path: [name] })
 </script>
 
 <template>
-  <div class="worked">
+  <div class="worked" :class="{ tight: isTight }">
     <div v-if="shown.length > 0" class="row headings">
       <span class="heading">Controller</span><span class="heading">Queue</span><span class="heading">Reconciles</span>
       <span class="heading">Writes</span>
@@ -34,7 +36,7 @@ const choose = (name: string): void => navigation.adjust({ path: [name] })
       v-for="loop in shown"
       :key="loop.key"
       class="tile row"
-      :class="{ muted: loop.count === loop.reconciles.count, broken: loop.failures.count > 0 }"
+      :class="{ muted: loop.count === loop.reconciles.count }"
       role="group"
       :aria-label="loop.key"
       :data-anchor="loop.key"
@@ -57,11 +59,9 @@ const choose = (name: string): void => navigation.adjust({ path: [name] })
           :describe="describeReconcile"
         />
       </span>
-      <span class="counts">
-        <CountButton :group="loop.accepted" :label="`Writes of ${loop.key}`" :describe="describeWrite" />
-        <span class="actions second" :title="loop.actions.join(', ')">
-          <span v-for="action in loop.actions" :key="action">{{ action }}</span>
-        </span>
+      <CountButton :group="loop.accepted" :label="`Writes of ${loop.key}`" :describe="describeWrite" />
+      <span v-if="loop.actions.length > 0" class="actions second" :title="loop.actions.join(', ')">
+        <span v-for="action in loop.actions" :key="action">{{ action }}</span>
       </span>
     </div>
     <p class="others">
@@ -89,7 +89,7 @@ const choose = (name: string): void => navigation.adjust({ path: [name] })
 <style scoped>
 .worked {
   display: grid;
-  grid-template-columns: fit-content(42%) 56px max-content minmax(44px, 1fr);
+  grid-template-columns: fit-content(36%) 56px max-content max-content minmax(0, 1fr);
   align-content: start;
   gap: 4px var(--space-3);
 }
@@ -104,6 +104,7 @@ const choose = (name: string): void => navigation.adjust({ path: [name] })
   padding: 0 9px;
 }
 .picture .tile.row {
+  row-gap: 0;
   padding-block: 2px;
 }
 .name,
@@ -137,7 +138,6 @@ const choose = (name: string): void => navigation.adjust({ path: [name] })
 /* An action that does not fit whole wraps out of sight. */
 .actions {
   display: flex;
-  flex: 1;
   flex-wrap: wrap;
   min-width: 0;
   height: 1lh;
@@ -149,6 +149,12 @@ const choose = (name: string): void => navigation.adjust({ path: [name] })
 }
 .actions > * + *::before {
   content: ', ';
+}
+.tight {
+  grid-template-columns: minmax(0, 1fr) 56px max-content max-content;
+}
+.tight .actions {
+  grid-column: 1 / -1;
 }
 .others {
   display: flex;

@@ -17,6 +17,8 @@ const props = defineProps<{
   slotsMax: number
   isBrief?: boolean
   /** It leaves out the controller and the kind. */ isNarrow?: boolean
+  /** It also leaves out the two counts. */
+  isTight?: boolean
 }>()
 const navigation = useNavigation()
 const shown = computed(() =>
@@ -32,10 +34,11 @@ function markOf({ gap, failure }: Workload): 'failed' | 'pending' | 'running' {
 </script>
 
 <template>
-  <div class="workloads" :class="{ brief: isBrief, narrow: isNarrow }">
+  <div class="workloads" :class="{ brief: isBrief, narrow: isNarrow, tight: isTight }">
     <div v-if="!isBrief" class="row headings">
       <span class="heading">Workload</span><span class="heading keeper">Its controller</span>
-      <span class="heading">Desired</span><span class="heading">Actual</span><span class="heading">Pods</span>
+      <span class="heading number">Desired</span><span class="heading number">Actual</span
+      ><span class="heading">Pods</span>
       <span class="heading">Difference</span>
     </div>
     <slot />
@@ -159,9 +162,13 @@ button:hover {
   grid-column: 1 / -1;
 }
 .narrow .row {
-  grid-template-columns: minmax(0, 1fr) 50px 42px minmax(104px, calc(30% - 10px)) 96px;
+  grid-template-columns: minmax(0, 1fr) 50px 42px minmax(112px, calc(30% - 10px)) 96px;
   column-gap: var(--space-2);
 }
+.tight .row {
+  grid-template-columns: minmax(0, 1fr) 112px 96px;
+}
+.tight :is(.number, .desired, .actual),
 .narrow .keeper {
   display: none;
 }

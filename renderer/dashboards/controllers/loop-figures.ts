@@ -25,7 +25,7 @@ export interface LoopFigures extends WriteFigures {
   readonly queued: number
   readonly reconciles: Group<ReconcileLabel>
   readonly failures: Group<ReconcileLabel>
-  /** What its accepted writes did, such as `created pods`. The commonest is first, and Events are last. */
+  /** What its accepted writes did, such as `created pods`. Statuses and Events come last. */
   readonly actions: readonly string[]
 }
 
@@ -33,6 +33,7 @@ const pastTense: Readonly<Record<string, string>> = { create: 'created', update:
 const resourceText = ({ labels: { resource, subresource } }: WriteRow): string =>
   subresource ? `${resource}/${subresource}` : resource
 const isEvent = ({ labels }: WriteRow): boolean => labels.resource === 'events'
+const bookkeepingOf = (row: WriteRow): number => (isEvent(row) ? 2 : Number(row.labels.subresource === 'status'))
 const actionText = (row: WriteRow): string =>
   isEvent(row) ? 'recorded events' : `${pastTense[row.labels.verb]} ${resourceText(row)}`
 
@@ -55,7 +56,7 @@ export function loopFigures(
     const writes = writeFigures(writeRows.filter(({ labels }) => labels.controller === key))
     const queued = depths[key] ?? 0
     const actions = groupsOf(writes.accepted.rows, actionText)
-      .sort((a, b) => Number(isEvent(a.rows[0]!)) - Number(isEvent(b.rows[0]!)))
+      .sort((a, b) => bookkeepingOf(a.rows[0]!) - bookkeepingOf(b.rows[0]!))
       .map((action) => action.key)
     const count = 1_000 * (writes.accepted.count + 10 * failures.count + Math.sign(queued)) + reconciles.count
     return { key, count, queued, reconciles, failures, actions, ...writes }

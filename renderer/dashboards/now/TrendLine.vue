@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { rateText } from '../../../main/text/number.ts'
+import { countText, rateText } from '../../../main/text/number.ts'
 import { trendMs, trendStepMs, type TallyView } from '../../../preload/contract/tally.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 import { scaleTop } from '../charts/scale.ts'
 import { tense } from '../picture/tense.ts'
-import { gapsOf, ratesOf, steepestChange, trendPath } from './trend.ts'
+import { gapsOf, minuteCounts, ratesOf, steepestChange, trendPath } from './trend.ts'
 
 /** Ten minutes of a tally's rate, with the story that began as it changed most. It fills the height that it is given. */
 const props = defineProps<{
@@ -18,11 +18,17 @@ const props = defineProps<{
   /** It draws the amounts, and not the count. */
   field?: 'sum'
   format?: (rate: number) => string
+  /** It draws the count of the minute up to each step, for work that comes in rare bursts. */
+  countsMinutes?: boolean
 }>()
 const commands = useCommands()
 const subject = useSubject()
-const values = computed(() => ratesOf(props.view.trend, props.field ?? 'count', props.perMs ?? 1_000))
-const text = (rate: number): string => (props.format ?? rateText)(rate)
+const values = computed(() =>
+  props.countsMinutes
+    ? minuteCounts(props.view.trend)
+    : ratesOf(props.view.trend, props.field ?? 'count', props.perMs ?? 1_000),
+)
+const text = (rate: number): string => (props.format ?? (props.countsMinutes ? countText : rateText))(rate)
 const peak = computed(() => Math.max(0, ...values.value.map((value) => value ?? 0)))
 const top = computed(() => scaleTop(values.value))
 const gaps = computed(() => gapsOf(values.value))

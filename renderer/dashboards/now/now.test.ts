@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { steadyOrder } from './steady-order.ts'
-import { gapsOf, ratesOf, steepestChange, trendPath } from './trend.ts'
+import { gapsOf, minuteCounts, ratesOf, steepestChange, trendPath } from './trend.ts'
 
 test('rows trade places only for a clear lead', () => {
   const items = (counts) => Object.entries(counts).map(([key, count]) => ({ key, count }))
@@ -21,4 +21,10 @@ test('a gap interrupts the line, and a zero does not', () => {
 test('only a change that stands out is marked', () => {
   expect(steepestChange([null, 10, 11, 30, 31])).toBe(3)
   expect(steepestChange([null, 10, 11, 10])).toBeUndefined()
+})
+
+test('a burst in a short step counts as itself for a minute, and a gap stays a gap', () => {
+  const step = (count: number, countedMs = 15_000) => ({ count, sum: 0, countedMs })
+  const trend = [null, step(16, 500), step(1), step(0), step(0), step(0), null]
+  expect(minuteCounts(trend)).toEqual([null, 16, 17, 17, 17, 1, null])
 })

@@ -1,10 +1,17 @@
-import type { TrendStep } from '../../../preload/contract/tally.ts'
+import { minuteMs, trendStepMs, type TrendStep } from '../../../preload/contract/tally.ts'
 
 type Value = number | null
 
 /** A step's count or sum for each `perMs`. A gap stays null. */
 export const ratesOf = (trend: readonly (TrendStep | null)[], field: 'count' | 'sum', perMs: number): Value[] =>
   trend.map((step) => step && (step[field] * perMs) / step.countedMs)
+
+/** What was counted in the minute up to each step. Rare work is not scaled up, as it would be in a rate. */
+export const minuteCounts = (trend: readonly (TrendStep | null)[]): Value[] =>
+  trend.map((step, index) => {
+    const minute = trend.slice(Math.max(0, index + 1 - minuteMs / trendStepMs), index + 1)
+    return step && minute.reduce((sum, each) => sum + (each?.count ?? 0), 0)
+  })
 
 /** An SVG path in a box of 100 by 100, which a gap interrupts. */
 export function trendPath(values: readonly Value[], top: number): string {

@@ -100,7 +100,7 @@ const whenText = ({ at, attempts }: PodPlacement): string =>
 }
 ul {
   display: grid;
-  grid-template-columns: minmax(0, 1fr) fit-content(34%) max-content;
+  grid-template-columns: minmax(0, 1fr) fit-content(39%) max-content;
   gap: 4px 6px;
 }
 li {

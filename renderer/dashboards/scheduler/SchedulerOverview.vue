@@ -24,17 +24,25 @@ defineSlots<{ default(props: { rows: number }): unknown }>()
 const cluster = useCluster()
 const [chipPx, nodePx, trendPx] = [28, 46, 116]
 const isStacked = computed(() => props.width < 760)
-/** A waiting pod takes the first column, so the placements get a third, or else stand below the nodes. */
+/** With a waiting pod in the first column, the placements get one of their own if it fits. */
 const hasThird = computed(() => props.minute !== undefined && props.stuck !== undefined && props.width >= 1_150)
-const sideWidth = computed(() => (props.minute && !props.stuck ? Math.min(400, Math.max(300, props.width * 0.3)) : 240))
+const sideWidth = computed(() =>
+  props.minute && !hasThird.value ? Math.min(400, Math.max(300, props.width * 0.3)) : 240,
+)
 const nodesWidth = computed(() =>
   isStacked.value ? props.width - 24 : props.width - sideWidth.value - 60 - (hasThird.value ? 356 : 0),
 )
-const isBelow = computed(() => props.minute !== undefined && props.stuck !== undefined && !hasThird.value)
 const hasTrend = computed(() => props.height >= 44 + nodePx * Math.min(4, cluster.nodes.length) + trendPx)
 const nodesHeight = computed(() => props.height - (props.minute && hasTrend.value ? trendPx : 0))
 const cardPx = computed(() => (props.stuck ? 150 + 22 * waitReasons(props.stuck).length : 0))
-const placementRows = computed(() => (isBelow.value ? 2 : fitting(props.height - (hasThird.value ? 96 : 156), chipPx)))
+const queueRows = computed(() =>
+  fitting(props.height - cardPx.value - (props.minute && !hasThird.value ? 240 : 84), chipPx),
+)
+const placementRows = computed(() => {
+  if (hasThird.value) return fitting(props.height - 96, chipPx)
+  const queuePx = chipPx * Math.min(queueRows.value, Math.max(0, props.waiting.length - 1))
+  return isStacked.value ? 2 : fitting(props.height - 156 - cardPx.value - queuePx, chipPx)
+})
 </script>
 
 <template>
@@ -43,9 +51,9 @@ const placementRows = computed(() => (isBelow.value ? 2 : fitting(props.height -
     :style="isStacked ? {} : { gridTemplateColumns: `${sideWidth}px minmax(0, 1fr)${hasThird ? ' 320px' : ''}` }"
   >
     <div class="column">
-      <slot :rows="2 + fitting(height - cardPx - 84, chipPx)" />
+      <slot :rows="2 + queueRows" />
       <WaitingPod v-if="stuck" class="waiting" :pod="stuck" :waiting="waiting" />
-      <LastPlacements v-else-if="minute" :minute="minute" :rows="placementRows" />
+      <LastPlacements v-if="minute && !hasThird" :minute="minute" :rows="placementRows" />
     </div>
     <div class="column">
       <StandingNodes
@@ -56,13 +64,8 @@ const placementRows = computed(() => (isBelow.value ? 2 : fitting(props.height -
         :has-wires="!isStacked"
         :placed="minute?.figures?.byNode"
       />
-      <LastPlacements v-if="isBelow" :minute="minute!" :rows="placementRows" />
-      <TrendLine
-        v-else-if="minute?.view && hasTrend"
-        :view="minute.view"
-        heading="Pods placed a minute"
-        :per-ms="60_000"
-      />
+
+      <TrendLine v-if="minute?.view && hasTrend" :view="minute.view" heading="Pods placed a minute" counts-minutes />
     </div>
     <LastPlacements v-if="hasThird" :minute="minute!" :rows="placementRows" />
   </div>

@@ -179,7 +179,7 @@ const rows = computed(() =>
   --placed: 46px;
 }
 .narrow .row {
-  grid-template-columns: minmax(96px, 1fr) 176px var(--placed,) minmax(100px, 1fr);
+  grid-template-columns: minmax(96px, 1.1fr) minmax(176px, 1.2fr) var(--placed,) minmax(100px, 1fr);
   gap: var(--space-2);
 }
 </style>

@@ -58,6 +58,13 @@ export const judge: Judge = async ({ figure, state, cluster }) => {
   const count = sentence.startsWith('No Service') ? 0 : Number(/^\d+/.exec(sentence)?.[0] ?? 1)
   claim('a Service lacks its load balancer', sentence.includes('has no load balancer'), served.length < services.length)
   if (served.length < services.length) return claims
+  const inStep = async (part: string): Promise<number> =>
+    Number(/(\d+) pairs? in step/.exec(await figure.locator(`[data-part=${part}]`).innerText())?.[1] ?? 0)
+  claim('pairs in step', await Promise.all(['services', 'nodes', 'routes'].map(inStep)), [
+    served.length,
+    nodes.length,
+    ranges('to').length,
+  ])
   claim('Services in the sentence', count, services.length)
   if (services.length === 1)
     claim('the pair in the sentence', /^Service (\S+) .* (\S+)\.$/.exec(sentence)?.slice(1), [
