@@ -23,7 +23,7 @@ const props = defineProps<{
 defineSlots<{ default(props: { rows: number }): unknown }>()
 const cluster = useCluster()
 const [chipPx, nodePx, trendPx] = [28, 46, 116]
-const isStacked = computed(() => props.width < 760)
+const isStacked = computed(() => props.width < (props.minute ? 830 : 730))
 /** With a waiting pod in the first column, the placements get one of their own if it fits. */
 const hasThird = computed(() => props.minute !== undefined && props.stuck !== undefined && props.width >= 1_150)
 const sideWidth = computed(() =>
