@@ -18,7 +18,7 @@ import type { Cluster } from '../cluster/cluster.ts'
 import { fileSources, labSnapshot, storySnapshots } from '../cluster/lab-snapshot.ts'
 import { listenCommands, listenKeys, listenRecords, listenStory, listenWork } from '../explain/story/history-feed.ts'
 import { listenDns, listenNodeRules } from '../explain/observer/feeds/node-feeds.ts'
-import { listenTally } from '../explain/observer/feeds/tally-feed.node.ts'
+import { listenTally, listenUse } from '../explain/observer/feeds/tally-feed.node.ts'
 import { listenPod } from '../explain/observer/pod-interior/feed.node.ts'
 import { readFiles, readPath } from '../explain/observer/container-files/files-reader.ts'
 import { tracePacket } from '../cluster/external-input/packet-trace.ts'
@@ -160,6 +160,7 @@ export function threadServices(cluster: Cluster): ThreadServices {
         return observer.poller.follow(() => reader.read(), emit)
       },
       'observe.dns': (_, emit) => listenDns(cluster.network, emit),
+      'observe.use': ({ machine }, emit) => listenUse(cluster.kernel, cluster.machines, observer.poller, machine, emit),
       'observe.tally': (query, emit) => listenTally(cluster.kernel, observer.poller, query, emit),
       'observe.metrics': ({ source }, emit) => observer.metrics.listen(source, emit),
       'observe.anatomy': (query, emit, end) => listenAnatomy(observer, query, emit, end),

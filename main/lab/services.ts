@@ -270,6 +270,7 @@ export function labServices(
       'observe.nodeRules': relayStream('observe.nodeRules'),
       'observe.service': relayStream('observe.service'),
       'observe.dns': relayStream('observe.dns'),
+      'observe.use': relayStream('observe.use'),
       'observe.tally': relayStream('observe.tally'),
       'observe.metrics': relayStream('observe.metrics'),
       'observe.commands': relayStream('observe.commands'),

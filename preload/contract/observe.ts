@@ -13,6 +13,7 @@ import type { EvidenceStreams } from './evidence.ts'
 import type { DashboardStreams } from './dashboards.ts'
 import type { HistoryStreams } from './history.ts'
 import type { TallyStreams } from './tally.ts'
+import type { NodeWorkStreams } from './topics/node-work.ts'
 import type { SettingWarning } from './setting-warning.ts'
 import type { NodeStreams } from './topics/node-network.ts'
 import type { ContainerFileStreams } from './topics/container-files.ts'
@@ -145,6 +146,7 @@ export interface ObserveStreams
     HistoryStreams,
     NodeStreams,
     PodInteriorStreams,
+    NodeWorkStreams,
     TallyStreams {
   'observe.machinery': { readonly argument: null; readonly event: MachineryView }
   /** `observe.noteList`, sent again on changes, at most 4 times a second. */

@@ -15,6 +15,7 @@ export const periodicStreams = [
   'observe.metrics',
   'observe.tally',
   'observe.nodeRules',
+  'observe.use',
   'observe.pod',
   'observe.files',
   'observe.path',

@@ -477,6 +477,7 @@ export function fakeLab(
       'observe.nodeRules': () => () => {},
       'observe.service': once(null),
       'observe.dns': () => () => {},
+      'observe.use': () => () => {},
       'observe.tally': () => () => {},
       'observe.metrics': () => () => {},
       'observe.anatomy': () => () => {},

@@ -185,7 +185,7 @@ export class Kubelet implements Program {
       this.#quietStart = new QuietStart(process.clock, preJoinedPod, () =>
         this.#dependencies.status.reconcile(preJoinedPod),
       )
-    const metrics = new KubeletMetrics()
+    const metrics = new KubeletMetrics(process)
     const runtime = guardedRuntime(
       typeof options.runtime === 'function' ? options.runtime(process) : options.runtime,
       process,
@@ -228,6 +228,7 @@ export class Kubelet implements Program {
       },
     )
     const prober = new Prober({
+      metrics,
       process,
       runtime,
       stack: process.stack,

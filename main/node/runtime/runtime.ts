@@ -1,3 +1,4 @@
+import { containerChanges } from '../../../preload/contract/topics/node-work.ts'
 import type { Process, Program } from '../../kernel/machine.ts'
 import type { Connection } from '../../kernel/network/connection.ts'
 import type { NetworkStack } from '../../kernel/network/stack.ts'
@@ -24,6 +25,7 @@ import { CallHistory } from './call-history.ts'
 import { CallRing, type CallSubject } from './call-record.ts'
 import { withCdiDevices } from './cdi.ts'
 import { Container } from './container.ts'
+import { countChange } from './container-changes.ts'
 import { ContainerSessions } from './container-sessions.ts'
 import { FileSystem } from './files/file-system.ts'
 import { footprintOf } from './footprint.ts'
@@ -38,7 +40,7 @@ import { userOf } from './image-users.ts'
 import { rotateLogs, rotationNote } from './log-rotation.ts'
 import { Sandbox } from './sandbox.ts'
 import { socketAddress, type CallFrame } from './socket.ts'
-import { runtimeState, type RuntimeState } from './state.ts'
+import { housekeepingMs, runtimeState, type RuntimeState } from './state.ts'
 import { ContainerLauncher } from './container-launcher.ts'
 import { substitutionOf } from './substitution.ts'
 import { serveCall } from './cri-server.ts'
@@ -80,8 +82,6 @@ const costs = {
   removeImage: 20,
 } as const
 
-/** How often a node's files are saved to its disk. */
-const savePeriodMs = 10_000
 /** The grace period for containers when their runtime stops. */
 const shutdownGraceMs = 10_000
 
@@ -589,9 +589,11 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
     const kernel = this.#process.kernel
     machine.start(this.identity.monitor.process, (process) => {
       state.shims = process.scope
+      state.changes = kernel.tallies.open(containerChanges, machine.name, process.scope)
       process.clock.every(
-        () => savePeriodMs,
+        () => housekeepingMs,
         () => {
+          state.cpu.take(state.containers.values(), kernel.now())
           if (rotateLogs(state.files.root)) kernel.notes.record(rotationNote, `node ${machine.name}`)
           state.earlierLogs.save('exited')
           state.kept.savePeriodically()
@@ -611,6 +613,7 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
   }
 
   #emit(event: RuntimeEvent): void {
+    countChange(this.#state, event)
     this.#state.emit(event)
     this.#process.changed('cri')
   }

@@ -1,8 +1,11 @@
+import type { ChangeLabel } from '../../../preload/contract/topics/node-work.ts'
 import type { Machine } from '../../kernel/machine.ts'
 import type { Scope } from '../../kernel/scope.ts'
+import type { Tally } from '../../kernel/tally.ts'
 import type { RuntimeEvent } from '../cri.ts'
 import type { Container } from './container.ts'
 import { ContainerLog } from './container-log.ts'
+import { CpuSamples } from './cpu-samples.ts'
 import { MachineFileSystem } from './files/machine-file-system.ts'
 import { configLines, ifReadable } from './files/config-file.ts'
 import { Medium } from './files/medium.ts'
@@ -22,6 +25,9 @@ import type { PidTable } from './processes/pid-table.ts'
 import { FileQuota } from './processes/budget/file-budget.ts'
 import { labBudget } from './processes/budget/lab-budget.ts'
 import type { EditLog } from './files/edit-log.ts'
+
+/** How often a node's files are saved to its disk, and its containers' CPU is sampled. */
+export const housekeepingMs = 10_000
 
 /**
  * A node's container state, which outlives the runtime's process: sandboxes, containers (held by their shims), images,
@@ -59,6 +65,9 @@ export class RuntimeState {
   criDisabled = false
   /** The shims' lifetime. Closing it stops all containers. */
   shims: Scope | undefined
+  /** Counts for as long as the shims run. */
+  changes: Tally<'change', Exclude<ChangeLabel, 'change'>> | undefined
+  readonly cpu = new CpuSamples(housekeepingMs)
   readonly #listeners = new Set<(event: RuntimeEvent) => void>()
   #memory: MachineMemory | undefined
   readonly #outOfMemoryListeners = new Set<(victim: { readonly process: string; readonly pid: number }) => void>()

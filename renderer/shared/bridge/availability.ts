@@ -33,6 +33,7 @@ const presentOnly: ReadonlySet<Service> = new Set<Service>([
   'observe.service',
   'observe.summary',
   'observe.topic',
+  'observe.use',
   'observe.writes',
   'picture.keepLook',
   'routing.state',

@@ -1,10 +1,8 @@
 import type { ContainerInterior } from '../../../../preload/contract/topics/pod-interior.ts'
 import type { Container } from '../../../node/runtime/container.ts'
+import { millicoresOf, windowMinMs } from '../../../node/runtime/cpu-samples.ts'
 
 const sampleMs = 5_000
-/** A rate is averaged over at least this time, so that one short burst does not look like a high load. */
-const windowMinMs = 1_000
-const millicoresPerCore = 1_000
 const periodsMin = 40
 const mebibyte = 2 ** 20
 
@@ -28,11 +26,6 @@ function firstBaseline({ lastUsage, startedAt }: Container, now: number): CpuRea
   return { time: startedAt, cpuMs: 0 }
 }
 
-function millicoresBetween(from: CpuReading, to: CpuReading): number {
-  const usedMs = Math.max(0, to.cpuMs - from.cpuMs)
-  return Math.round((millicoresPerCore * usedMs) / Math.max(windowMinMs, to.time - from.time))
-}
-
 /** Keeps its own CPU samples, because the runtime's decide what the metrics API reports. */
 export class UsageMeter {
   readonly #samples = new WeakMap<Container, Sample>()
@@ -44,7 +37,8 @@ export class UsageMeter {
     const previous = this.#samples.get(container)
     let sample = previous
     if (!sample || now - sample.time >= sampleMs) {
-      const millicores = millicoresBetween(previous ?? firstBaseline(container, now), reading)
+      const from = previous ?? firstBaseline(container, now)
+      const millicores = millicoresOf(reading.cpuMs - from.cpuMs, now - from.time)
       const counts = processes.peekThrottling()
       // An idle container has no periods, so a share of a few says little.
       const periods = Math.max(periodsMin, counts.periods - (previous?.periods ?? 0))

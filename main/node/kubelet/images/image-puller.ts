@@ -152,7 +152,7 @@ export class ImagePuller {
       const took = formatDuration(Math.trunc(pulled.tookMs))
       const whole = formatDuration(Math.trunc(clock.now() - askedAt))
       const size = (await this.#runtime.imageStatus(image))?.sizeBytes ?? 0
-      this.#metrics.imagePulled(size, pulled.tookMs)
+      this.#metrics.imagePulled(pod, image, size, pulled.tookMs, span.id)
       recordEvent(
         'Normal',
         'Pulled',
@@ -161,6 +161,7 @@ export class ImagePuller {
       return pulled.id
     } catch (error) {
       if (error instanceof Cancelled) throw error
+      this.#metrics.pullFailed(pod, image, span.id)
       const text = rpcText(error)
       recordEvent('Warning', 'Failed', `Failed to pull image ${JSON.stringify(requested)}: ${text}`)
       this.#backOff.next(key, clock.now(), clock.now())

@@ -127,6 +127,7 @@ export async function startContainer(
   } catch (cause) {
     return fail('CreateContainerError', cause)
   }
+  if (attempt > 0) dependencies.metrics.containerRestarted(pod, container.name)
   events.container(pod, container, 'Normal', 'Created', 'Container created')
   try {
     await dependencies.runtime.startContainer(id)

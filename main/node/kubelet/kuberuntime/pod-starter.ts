@@ -201,7 +201,7 @@ export async function syncPod(
       )
       started.add(container.name)
       if (container.startupProbe && !last) dependencies.events.decided(pod, waitsForStartup(container))
-      dependencies.metrics.containerStarted(typeOf(pod, container))
+      dependencies.metrics.containerStarted(pod, container.name, typeOf(pod, container))
       return true
     } catch (cause) {
       if (cause instanceof Cancelled) throw cause

@@ -1,4 +1,10 @@
+import { kubeletWork } from '../../../../preload/contract/topics/node-work.ts'
+import type { Pod } from '../../../api/generated/types.ts'
+import { compareBytes } from '../../../api/machinery/go-text.ts'
 import { MetricSet, type Counter, type HistogramFamily } from '../../../api/machinery/metrics/metric-set.ts'
+import { keyOf } from '../../../api/machinery/object.ts'
+import type { Process } from '../../../kernel/machine.ts'
+import type { Tally } from '../../../kernel/tally.ts'
 
 const defaultBounds = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10]
 const podStartBounds = [
@@ -33,11 +39,11 @@ export type ContainerType = 'container' | 'init_container' | 'ephemeral_containe
  */
 export class KubeletMetrics {
   readonly set = new MetricSet()
+  readonly #work: Tally<'action' | 'type' | 'result', 'pod' | 'subject'>
   readonly #operations: Counter
   readonly #operationErrors: Counter
   readonly #operationDurations: HistogramFamily
   readonly #pulls: HistogramFamily
-  readonly #startedContainers: Counter
   readonly #failedContainers: Counter
   readonly #endedContainers: Counter
   readonly #startedPods: Counter
@@ -47,8 +53,9 @@ export class KubeletMetrics {
   readonly #evictions: Counter
   readonly #requests: Counter
 
-  constructor() {
+  constructor({ kernel, machine, scope }: Process) {
     const { set } = this
+    this.#work = kernel.tallies.open(kubeletWork, machine.name, scope)
     this.#operations = set.counter('kubelet_runtime_operations_total', 'ALPHA', 'CRI calls')
     this.#operationErrors = set.counter('kubelet_runtime_operations_errors_total', 'ALPHA', 'CRI calls that failed')
     this.#operationDurations = set.histogram(
@@ -58,7 +65,12 @@ export class KubeletMetrics {
       operationBounds,
     )
     this.#pulls = set.histogram('kubelet_image_pull_duration_seconds', 'ALPHA', 'Seconds per image pull', pullBounds)
-    this.#startedContainers = set.counter('kubelet_started_containers_total', 'ALPHA', 'Container starts')
+    set.count('kubelet_started_containers_total', 'ALPHA', 'Container starts', () =>
+      [...this.#work.totals()]
+        .filter(({ labels }) => labels.action === 'start')
+        .map(({ labels, count }) => [{ container_type: labels.type }, count] as const)
+        .sort(([a], [b]) => compareBytes(a.container_type, b.container_type)),
+    )
     this.#failedContainers = set.counter(
       'kubelet_started_containers_errors_total',
       'ALPHA',
@@ -91,7 +103,16 @@ export class KubeletMetrics {
     this.#operationDurations.observe(tookMs / 1000, labels)
   }
 
-  imagePulled(sizeBytes: number, tookMs: number): void {
+  probed(pod: Pod, container: string, type: string, hasPassed: boolean): void {
+    this.#count('probe', pod, container, type, hasPassed)
+  }
+
+  pullFailed(pod: Pod, image: string, spanId: number): void {
+    this.#count('pull', pod, image, '', false, spanId)
+  }
+
+  imagePulled(pod: Pod, image: string, sizeBytes: number, tookMs: number, spanId: number): void {
+    this.#count('pull', pod, image, '', true, spanId)
     this.#pulls.observe(tookMs / 1000, {
       image_size_in_bytes: sizes.find(([above]) => sizeBytes > above)?.[1] ?? 'N/A',
     })
@@ -105,8 +126,13 @@ export class KubeletMetrics {
     this.#podErrors.add({ message })
   }
 
-  containerStarted(type: ContainerType): void {
-    this.#startedContainers.add({ container_type: type })
+  containerStarted(pod: Pod, container: string, type: ContainerType): void {
+    this.#count('start', pod, container, type)
+  }
+
+  /** Records a container's new attempt, which raises its restart count even if it then fails to start. */
+  containerRestarted(pod: Pod, container: string): void {
+    this.#count('restart', pod, container, '')
   }
 
   /** `reason` as in the container's status: `ErrImagePull`. */
@@ -133,5 +159,9 @@ export class KubeletMetrics {
 
   requested(method: string, path: string, longRunning: boolean): void {
     this.#requests.add({ long_running: String(longRunning), method, path, server_type: 'readwrite' })
+  }
+
+  #count(action: string, pod: Pod, subject: string, type: string, hasSucceeded = true, spanId?: number): void {
+    this.#work.add({ action, type, result: hasSucceeded ? 'ok' : 'failed', pod: keyOf(pod), subject }, 0, spanId)
   }
 }

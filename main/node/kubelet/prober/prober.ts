@@ -6,6 +6,7 @@ import { timeOr0 } from '../../../api/machinery/time.ts'
 import { runtimeIdOf } from '../container/container-id.ts'
 import type { KubeletEvents } from '../events/events.ts'
 import type { ProbeOutcome } from '../kuberuntime/pod-actions.ts'
+import type { KubeletMetrics } from '../metrics/kubelet-metrics.ts'
 import { restartGraceMs } from '../status/pod-status.ts'
 import { runProbe, type ProbeResult, type ProbeDependencies } from './probe-run.ts'
 import { isRestartableInit } from '../container/restart-policy.ts'
@@ -23,6 +24,7 @@ const streaksMax = 12
 
 export interface ProberOptions extends ProbeDependencies {
   readonly events: KubeletEvents
+  readonly metrics: KubeletMetrics
   readonly statusOf: (uid: string) => PodStatus | undefined
   /** The current pod, or undefined if it was removed. */
   readonly podOf: (uid: string) => Pod | undefined
@@ -426,6 +428,8 @@ class ProbeWorker {
     if (attempt.outcome === 'failure') this.#failed++
     else if (attempt.outcome === 'errored') this.#unknown++
     else this.#successful++
+    const hasPassed = attempt.outcome === 'success' || attempt.outcome === 'warning'
+    this.#options.metrics.probed(pod, this.#container.name, this.type, hasPassed)
     if (attempt.outcome === 'failure')
       this.#options.events.container(
         pod,
