@@ -40,7 +40,6 @@ export interface NodeUse extends Use {
   readonly name: string
   /** Those that run. */
   readonly containers: readonly ContainerUse[]
-  readonly imageCount: number
   /** A layer that images share counts once. */
   readonly imageBytes: number
   readonly diskBytes: number

@@ -11,6 +11,7 @@ import ComponentDashboard from '../frame/ComponentDashboard.vue'
 import type { Suggestion } from '../frame/suggestion.ts'
 import { useNodeInstance, useWorkNode } from '../node/use-node-instance.ts'
 import { useWorkRequest } from '../node/use-work-request.ts'
+import AllNodes from './AllNodes.vue'
 import KubeletPanel from './KubeletPanel.vue'
 import KubeletPicture from './KubeletPicture.vue'
 import { relayOf } from './lane-story.ts'
@@ -73,7 +74,9 @@ const charts: readonly Chart[] = [
     :routed-tab="routedTab"
     :object-tabs="['lifecycle', 'nodes']"
   >
+    <AllNodes v-if="instance.isAll" :machine="machine" />
     <KubeletPicture
+      v-else
       :key="machine"
       :part="part"
       :request="request"

@@ -4,12 +4,14 @@ import { keyOf } from '../../../main/api/machinery/object.ts'
 import { isSystemNamespace } from '../../../main/api/machinery/system-namespace.ts'
 import { code, prose } from '../../../main/text/marked-text.ts'
 import { targetId } from '../../../preload/contract/debugger.ts'
+import { kubeletWork } from '../../../preload/contract/topics/node-work.ts'
 import type { PodLane, PodStageName } from '../../../preload/contract/topics/pod-lanes.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
 import { useDebugger } from '../../shared/stores/debugger.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useRecords, type Part } from '../../shared/stores/part.ts'
+import { usePictureParts } from '../../shared/stores/picture-parts.ts'
 import { usePlayer } from '../../shared/stores/player.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 import { useTopic } from '../../shared/stores/topic.ts'
@@ -19,6 +21,7 @@ import { coreReference, plainStory, type Story } from '../node/story.ts'
 import StoryCard from '../node/StoryCard.vue'
 import { useChoice } from '../node/use-choice.ts'
 import type { WorkRequest } from '../node/use-work-request.ts'
+import { useTally } from '../now/use-tally.ts'
 import { tense } from '../picture/tense.ts'
 import { usePlayback, type Playback } from '../picture/use-playback.ts'
 import { fitting } from '../picture/use-size.ts'
@@ -32,6 +35,7 @@ import {
   standingLane,
   stateText,
 } from './lane-story.ts'
+import NodeNow from './NodeNow.vue'
 import NodeVitals from './NodeVitals.vue'
 import OtherLanes from './OtherLanes.vue'
 import PodLanes from './PodLanes.vue'
@@ -43,6 +47,7 @@ const props = defineProps<{ part: Part<'pod-lane'>; request: WorkRequest; machin
 const cluster = useCluster()
 const navigation = useNavigation()
 const subject = useSubject()
+const parts = usePictureParts()
 const player = usePlayer()
 const work = useWork()
 const debug = useDebugger()
@@ -125,6 +130,13 @@ const playback: Playback = usePlayback(
   () => story.value.steps,
 )
 
+/** A beginner's lesson leaves the figures out. */
+const tally = useTally(kubeletWork, () =>
+  lanes.record || lanes.isLoading || parts.shown !== undefined
+    ? undefined
+    : { place: props.machine, trendOf: { action: ['probe'] } },
+)
+
 function choose(lane: PodLane, stage?: PodStageName): void {
   playback.stop()
   pressedStage.value = lane.uid === pressedUid.value && stage === pressedStage.value ? undefined : stage
@@ -138,6 +150,7 @@ function choose(lane: PodLane, stage?: PodStageName): void {
 /** In px. The lanes stay beneath a shutdown where there is room for two of them. */
 const footHeight = computed(() => (story.value.cause ? 112 : 64))
 const shutdownHeight = computed(() => (shutdown.value ? 86 + 28 * Math.max(1, shutdown.value.containers.length) : 0))
+const nowHeight = (height: number): number => (tally.value && height - footHeight.value > 340 ? 128 : 0)
 const hasLanes = (height: number): boolean => !shutdown.value || height - footHeight.value - shutdownHeight.value > 110
 </script>
 
@@ -180,7 +193,8 @@ const hasLanes = (height: number): boolean => !shutdown.value || height - footHe
         :step="playback.step"
         :heartbeat="heartbeat"
         :width="width"
-        :height="height - footHeight - shutdownHeight"
+        :tally="tally"
+        :height="height - footHeight - shutdownHeight - nowHeight(height)"
         @choose="choose"
       />
       <CauseNote
@@ -191,6 +205,7 @@ const hasLanes = (height: number): boolean => !shutdown.value || height - footHe
           work.isEarlier ? (replayed?.stages.find(({ state }) => state === 'failed')?.label ?? '') : undefined
         "
       />
+      <NodeNow v-if="tally && nowHeight(height)" :machine="machine" :tally="tally" />
       <p v-if="!isAvailable('observe.topic')" class="third past">
         {{ lanes.isIncomplete ? 'The history no longer has some of this node’s pods. ' : '' }}The node’s memory and
         heartbeat are shown only for the present.

@@ -4,10 +4,23 @@ import { computed } from 'vue'
 import type { PodLane, PodStage, PodStageName } from '../../../preload/contract/topics/pod-lanes.ts'
 import StateMark from '../../shared/design/StateMark.vue'
 import PodChip from '../picture/PodChip.vue'
+import { actions, type Work } from './kubelet-figures.ts'
 import { outcomes, stageText, stageTitles } from './lane-story.ts'
+import WorkCount from './WorkCount.vue'
+import WorkCounts from './WorkCounts.vue'
 
 /** A pod's track through the stages. `step` is that of a replay. */
-const props = defineProps<{ lane: PodLane; lit: boolean; muted: boolean; step?: number | undefined }>()
+const props = defineProps<{
+  lane: PodLane
+  lit: boolean
+  muted: boolean
+  step?: number | undefined
+  /** The last minute's counts, which stand in columns or else under the track. */
+  work: Work | undefined
+  hasColumns: boolean
+  /** The stages have no room for their labels. */
+  isTight: boolean
+}>()
 defineEmits<{ choose: [stage?: PodStageName] }>()
 const stages = computed(() =>
   props.lane.stages.map((stage, index): PodStage =>
@@ -17,7 +30,12 @@ const stages = computed(() =>
 </script>
 
 <template>
-  <div class="lane" :class="[lane.outcome, { lit, muted }]" role="group" :aria-label="`Pod ${lane.name}`">
+  <div
+    class="lane"
+    :class="[lane.outcome, { lit, muted, tight: isTight }]"
+    role="group"
+    :aria-label="`Pod ${lane.name}`"
+  >
     <span class="pod"><PodChip :pod="`${lane.namespace}/${lane.name}`" :lit="lit" @choose="$emit('choose')" /></span>
     <button
       v-for="(stage, index) in stages"
@@ -41,6 +59,12 @@ const stages = computed(() =>
       <span class="clip">{{ lane.termination?.reason ?? outcomes[lane.outcome][1] }}</span>
       <span v-if="lane.restarts" class="second" :title="`Restarts: ${lane.restarts}`">↻{{ lane.restarts }}</span>
     </span>
+    <template v-if="work && hasColumns">
+      <span v-for="action in actions" :key="action" class="cell">
+        <WorkCount v-if="work[action].count > 0" :work="work" :action="action" :of="lane.name" :has-noun="false" />
+      </span>
+    </template>
+    <WorkCounts v-else-if="work" class="under" :work="work" :of="lane.name" />
   </div>
 </template>
 
@@ -159,7 +183,15 @@ const stages = computed(() =>
 .lit .outcome {
   font-weight: 600;
 }
-@container picture (max-width: 960px) {
+.cell {
+  justify-self: end;
+  padding-left: var(--space-2);
+}
+.under {
+  grid-column: 1 / -1;
+  justify-self: end;
+}
+.tight {
   /* The label is wider than its column, so its icon marks the stage. */
   .stage:is(.is-failed, .is-active) {
     justify-content: start;

@@ -1,17 +1,23 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { capitalized } from '../../../preload/contract/letter-case.ts'
+import type { TallyView } from '../../../preload/contract/tally.ts'
+import type { KubeletLabel } from '../../../preload/contract/topics/node-work.ts'
 import type { HeartbeatView, PodLane, PodStageName } from '../../../preload/contract/topics/pod-lanes.ts'
 import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
 import { counted } from '../../../main/text/number.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
 import { useNavigation } from '../../shared/stores/navigation.ts'
+import { periodText } from '../now/counts.ts'
 import DependencyFault from '../picture/DependencyFault.vue'
 import PodChip from '../picture/PodChip.vue'
 import { useOutage } from '../picture/use-outage.ts'
 import { fitting } from '../picture/use-size.ts'
-import { orderLanes, stagePurposes, stageTitles } from './lane-story.ts'
+import { actions, nodeWork, podWork, troubleIn, type Work } from './kubelet-figures.ts'
+import { laneKey, orderLanes, stagePurposes, stageTitles } from './lane-story.ts'
 import LaneRow from './LaneRow.vue'
 import OtherLanes from './OtherLanes.vue'
+import WorkCounts from './WorkCounts.vue'
 
 /** As many lanes as fit. `unseen` has the pods that are assigned to the node, but that its kubelet has not heard of. */
 const props = defineProps<{
@@ -24,6 +30,8 @@ const props = defineProps<{
   listsSystem: boolean
   step: number | undefined
   heartbeat: HeartbeatView | undefined
+  /** The last minute's work, which only the present shows. */
+  tally: TallyView<KubeletLabel> | undefined
   width: number
   height: number
 }>()
@@ -34,18 +42,31 @@ const runtimeFault = computed(() => {
   if (props.heartbeat?.runtimeProblem) return 'The container runtime does not answer'
   return props.heartbeat?.networkProblem && 'The network plugin (CNI) is not ready'
 })
-const hasPurposes = computed(() => props.width > 760 && props.height > 110)
+const total = computed(() => props.tally && nodeWork(props.tally, props.machine))
+const workOf = (lane: PodLane): Work | undefined => total.value && podWork(props.tally!, laneKey(lane))
+/** The counts have columns of their own, or else a line under each lane. */
+const hasColumns = computed(() => total.value !== undefined && props.width > 900)
+const laneHeight = computed(() => (total.value && !hasColumns.value ? 50 : 27))
+const trackWidth = computed(() => props.width - (hasColumns.value ? 210 : 0))
+const hasPurposes = computed(() => trackWidth.value > 760 && props.height > 110)
 const isSystem = ({ namespace }: PodLane): boolean => isSystemNamespace(namespace)
 const rooms = computed(() =>
-  fitting(props.height - 42 - (hasPurposes.value ? 16 : 0) - (props.unseen.length > 0 ? 27 : 0), 27),
+  fitting(
+    props.height - 42 - (hasPurposes.value ? 16 : 0) - (props.unseen.length > 0 ? 27 : 0) - (props.tally ? 24 : 0),
+    laneHeight.value,
+  ),
 )
 const shown = computed(() => {
+  const troubled = new Set(
+    props.lanes.filter((lane) => lane.outcome === 'stuck' || (total.value && troubleIn(workOf(lane)!))),
+  )
   // The system's pods are folded beside the user's, unless one is the news.
-  const isFolded = (lane: PodLane): boolean => isSystem(lane) && lane !== props.chosen && lane.outcome !== 'stuck'
+  const isFolded = (lane: PodLane): boolean => isSystem(lane) && lane !== props.chosen && !troubled.has(lane)
   const hasOwn = !props.lanes.every(isSystem) || (props.chosen !== undefined && !isSystem(props.chosen))
   const listsAll = !hasOwn || (props.listsSystem && props.lanes.length <= rooms.value)
   const ordered = orderLanes(props.lanes).filter((lane) => listsAll || !isFolded(lane))
-  const weight = (lane: PodLane): number => (lane === props.chosen ? 2 : Number(lane.outcome === 'stuck'))
+  const weight = (lane: PodLane): number =>
+    lane === props.chosen ? 3 : Number(lane.outcome === 'stuck') + Number(troubled.has(lane))
   const kept = new Set([...ordered].sort((a, b) => weight(b) - weight(a)).slice(0, rooms.value))
   return ordered.filter((lane) => kept.has(lane))
 })
@@ -61,7 +82,12 @@ const firstRow = computed(() => (props.unseen.length > 0 ? 4 : 3))
 </script>
 
 <template>
-  <div class="lanes" data-part="lanes" :style="{ '--rows': Math.max(1, shown.length + firstRow - 3) }">
+  <div
+    class="lanes"
+    :class="{ counted: hasColumns }"
+    data-part="lanes"
+    :style="{ '--rows': Math.max(1, shown.length + firstRow - 3), '--lane': `${laneHeight}px` }"
+  >
     <div class="runtime" :class="{ down: runtimeOutage || runtimeFault }">
       <DependencyFault v-if="runtimeOutage" component="runtime" :machine="machine" />
       <button
@@ -83,9 +109,15 @@ const firstRow = computed(() => (props.unseen.length > 0 ? 4 : 3))
       :data-part="name"
       :style="{ gridColumn: index + 2 }"
       >{{ hasPurposes ? stagePurposes[name] : titles[0] }}
-      <small v-if="hasPurposes">{{ titles[width > 1120 ? 1 : 0] }}</small></span
+      <small v-if="hasPurposes">{{ titles[trackWidth > 1120 ? 1 : 0] }}</small></span
     >
     <span class="heading status">Status</span>
+    <template v-if="hasColumns">
+      <span class="period third">{{ capitalized(periodText(tally!)) }}</span>
+      <span v-for="(action, index) in actions" :key="action" class="heading action" :style="{ gridColumn: index + 10 }"
+        >{{ capitalized(action) }}s</span
+      >
+    </template>
     <div v-if="unseen.length > 0" class="unseen">
       <PodChip :pod="unseen[0]!" mark="pending" />
       <MoreItems :count="unseen.length - 1" label="Other pods that the kubelet has not seen">
@@ -101,11 +133,18 @@ const firstRow = computed(() => (props.unseen.length > 0 ? 4 : 3))
       :key="lane.uid"
       :style="{ gridRow: firstRow + index }"
       :lane="lane"
+      :work="workOf(lane)"
+      :has-columns="hasColumns"
+      :is-tight="trackWidth <= 960"
       :lit="isLit(lane)"
       :muted="isSystem(lane) || lane.outcome === 'removed'"
       :step="lane === chosen ? step : undefined"
       @choose="(stage) => $emit('choose', lane, stage)"
     />
+    <WorkCounts v-if="total" class="total" :work="total" :of="machine" none="no probe, restart or pull">
+      <span class="second">All pods, {{ periodText(tally!) }}:</span>
+    </WorkCounts>
+    <span v-else-if="tally" class="total third">Probes, restarts and pulls were not counted in this minute</span>
   </div>
 </template>
 
@@ -113,9 +152,26 @@ const firstRow = computed(() => (props.unseen.length > 0 ? 4 : 3))
 .lanes {
   display: grid;
   grid-template-columns: minmax(130px, 2fr) repeat(7, minmax(0, 1fr)) 120px;
-  grid-template-rows: 24px auto repeat(var(--rows), minmax(27px, 46px)) 2px;
+  grid-template-rows: 24px auto repeat(var(--rows), minmax(var(--lane), max(var(--lane), 46px))) 2px;
   align-content: center;
   min-height: 0;
+}
+.counted {
+  grid-template-columns: minmax(130px, 2fr) repeat(7, minmax(0, 1fr)) 120px repeat(3, minmax(66px, max-content));
+}
+.period {
+  grid-area: 1 / 10 / 2 / -1;
+  place-self: end;
+  white-space: nowrap;
+}
+.action {
+  grid-row: 2;
+  justify-self: end;
+}
+.total {
+  grid-area: -1 / 1 / auto / -1;
+  justify-self: end;
+  line-height: 24px;
 }
 .runtime {
   display: flex;

@@ -17,7 +17,7 @@ defineProps<{
   record?: DrawnRecord | undefined
   isLoading?: boolean
   isLastKnown?: boolean
-  playback: Playback
+  playback?: Playback
   wires?: readonly Wire[]
   /** The loop that the debugger can hold. */
   target?: TargetId
@@ -38,6 +38,7 @@ defineProps<{
   >
     <template #caption><MarkedText :text="story.text" /></template>
     <template #default="size"><slot :width="size.width" :height="size.height" /></template>
+    <template #tools><slot name="tools" /></template>
     <template v-if="target" #debugger><HoldControls :target="target" /></template>
     <template #footer>
       <CauseNote v-if="story.cause" class="foot" :text="story.cause" :pod="causePod" />

@@ -18,6 +18,8 @@ import { useIsWork } from './use-is-work.ts'
 export interface NodeInstance {
   readonly instance: InstanceChoice
   readonly machine: ComputedRef<string>
+  /** The open page of a lesson names this dashboard. */
+  readonly isTaught: ComputedRef<boolean>
 }
 
 /** What a `Part` says about the node. A picture may pass getters of its own. */
@@ -46,7 +48,7 @@ const useChosenNode = defineStore('chosen-node', () => ({
 /**
  * A node component's instance. The node dashboards agree on it: the node that the user chose, else the one where this
  * component worked on the subject, else the one with most of the user's pods. A held instance goes
- * before the last command's. The present of kubelet and kube-proxy is of all nodes, unless one was asked for.
+ * before the last command's. The present is of all nodes, unless one was asked for.
  */
 export function useNodeInstance(component: NodeComponent, part: NodePart): NodeInstance {
   const navigation = useNavigation()
@@ -82,20 +84,18 @@ export function useNodeInstance(component: NodeComponent, part: NodePart): NodeI
     return part.machine ?? (onNode ? machineOf(onNode.process) : busiest.value)
   })
   const held = (): string | undefined => debug.targetIn(component, debug.present)?.name
+  const isTaught = computed(() => placeOf(`#/${lesson.state?.page.view ?? ''}`).view === navigation.place.view)
   /** A lesson's page that names the dashboard describes one node's picture. */
   const isAboutOneNode = (): boolean =>
-    shared.choice?.position === part.position ||
-    held() !== undefined ||
-    subject.object !== undefined ||
-    placeOf(`#/${lesson.state?.page.view ?? ''}`).view === navigation.place.view
+    shared.choice?.position === part.position || held() !== undefined || subject.object !== undefined || isTaught.value
   const instance = useInstance(component, {
     routed,
     preferred: held,
-    opensOnAll: () => component !== 'runtime' && !isAboutOneNode(),
+    opensOnAll: () => !isAboutOneNode(),
     followed: () => followed.value,
   })
   const machine = computed(
     () => instance.chosen?.machine ?? (asked.value === allNodes ? undefined : asked.value) ?? followed.value ?? '',
   )
-  return { instance, machine }
+  return { instance, machine, isTaught }
 }

@@ -10,7 +10,7 @@ import { gapsOf, minuteCounts, ratesOf, steepestChange, trendPath } from './tren
 
 /** Ten minutes of a tally's rate, with the story that began as it changed most. It fills the height that it is given. */
 const props = defineProps<{
-  view: TallyView
+  view: Pick<TallyView, 'trend' | 'trendTo'>
   /** With the unit, such as "Requests a second". */
   heading: string
   /** Default: a second. */

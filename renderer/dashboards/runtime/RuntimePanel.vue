@@ -46,8 +46,13 @@ const containerColumns: readonly DataColumn<ContainerRow>[] = [
     align: 'right',
   },
 ]
-const callColumns: readonly DataColumn<CallRecord & { readonly key: string }>[] = [
-  { title: 'Time', text: (row) => clockText(row.time, 3), tone: () => 'quiet' },
+interface CallRow extends CallRecord {
+  readonly key: string
+  readonly count: number
+}
+const callColumns: readonly DataColumn<CallRow>[] = [
+  { title: 'Time', hint: 'Of the last one', text: (row) => clockText(row.time, 3), tone: () => 'quiet' },
+  { title: 'Count', text: (row) => countText(row.count), sort: (row) => row.count, align: 'right' },
   { title: 'Call', text: (row) => row.method, tone: (row) => (row.error ? 'failed' : undefined) },
   {
     title: 'Target',
@@ -57,9 +62,16 @@ const callColumns: readonly DataColumn<CallRecord & { readonly key: string }>[] 
   },
   { title: 'Duration', text: (row) => durationText(row.durationMs), sort: (row) => row.durationMs, align: 'right' },
 ]
-const calls = computed(() =>
-  props.view.calls.map((call, index) => ({ ...call, key: `${call.time} ${index} ${call.method}` })).reverse(),
-)
+/** Newest first. Probes and retries repeat a call, which is then one row. */
+const calls = computed(() => {
+  const byKey = new Map<string, CallRow>()
+  for (const call of props.view.calls.toReversed()) {
+    const key = [call.method, call.pod, call.about, call.client, call.error].join('\n')
+    const newer = byKey.get(key)
+    byKey.set(key, { ...(newer ?? call), key, count: (newer?.count ?? 0) + 1 })
+  }
+  return [...byKey.values()]
+})
 
 function openPod(row: ContainerRow): void {
   const [namespace = '', name = ''] = row.pod.split('/')

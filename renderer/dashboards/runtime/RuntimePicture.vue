@@ -17,6 +17,7 @@ import { fitting } from '../picture/use-size.ts'
 import type { Wire } from '../picture/wire.ts'
 import ImageStack from './ImageStack.vue'
 import OtherSandboxes from './OtherSandboxes.vue'
+import RuntimeNow from './RuntimeNow.vue'
 import { callLabel, callsOf, callText, runtimeStory, sandboxText, shortImage } from './runtime-story.ts'
 import SandboxBox from './SandboxBox.vue'
 import { useSandbox } from './use-sandbox.ts'
@@ -28,16 +29,25 @@ const props = defineProps<{
   isLoading: boolean
   machine: string
   down: boolean
+  /** A lesson's page describes the picture of one pod. */
+  isTaught: boolean
 }>()
 defineEmits<{ image: [id: string | undefined] }>()
+/** A pod that the user chose, as `namespace/name`. */
+const chosen = defineModel<string | undefined>()
 const work = useWork()
 const drawn = useSandbox(
   props.part,
   () => props.machine,
   () => props.view,
+  chosen,
 )
 const pod = computed(() => drawn.pod)
 const isUnknown = computed(() => drawn.isLoading || (!drawn.record && props.isLoading))
+/** The present is of all the node's containers, unless one pod is the subject. */
+const offersNode = computed(
+  () => props.view !== undefined && !props.down && !props.isTaught && !drawn.record && !drawn.isFollowing,
+)
 const isEarlierWork = computed(() => drawn.record !== undefined && work.isEarlier)
 /** What the kubelet can ask for. They stand where there is no call to draw. */
 const usualCalls = ['Set up a sandbox', 'Pull an image', 'Start a container', 'Stop a container']
@@ -98,8 +108,15 @@ const hiddenCalls = (height: number): string[] =>
 </script>
 
 <template>
+  <RuntimeNow
+    v-if="offersNode && !isUnknown && chosen === undefined"
+    :machine="machine"
+    :view="view"
+    @choose="chosen = $event"
+    @image="$emit('image', $event)"
+  />
   <StoryCard
-    v-slot="{ width, height }"
+    v-else
     label="What a pod is made of"
     :story="story"
     :cause-pod="chosenCall || isEarlierWork ? undefined : pod?.pod"
@@ -109,92 +126,97 @@ const hiddenCalls = (height: number): string[] =>
     :playback="playback"
     :wires="wires"
   >
-    <div class="runtime">
-      <div class="caller" data-part="calls">
-        <div class="source">
-          <span v-if="lastCall && lastCall.client !== 'kubelet'" class="tile">{{ lastCall.client }}</span>
-          <ComponentTile v-else component="kubelet" name="kubelet" down-only :machine="machine" />
-          <span class="heading">{{ calls.length > 0 ? 'asks' : 'can ask' }} <small>(CRI)</small></span>
-          <MoreItems
-            :count="hiddenCalls(height).length"
-            label="Other calls"
-            :text="`+${hiddenCalls(height).length}`"
-            :items="hiddenCalls(height)"
-          />
+    <template v-if="offersNode && chosen !== undefined" #tools
+      ><button class="button" @click="chosen = undefined">All containers</button></template
+    >
+    <template #default="{ width, height }">
+      <div class="runtime">
+        <div class="caller" data-part="calls">
+          <div class="source">
+            <span v-if="lastCall && lastCall.client !== 'kubelet'" class="tile">{{ lastCall.client }}</span>
+            <ComponentTile v-else component="kubelet" name="kubelet" down-only :machine="machine" />
+            <span class="heading">{{ calls.length > 0 ? 'asks' : 'can ask' }} <small>(CRI)</small></span>
+            <MoreItems
+              :count="hiddenCalls(height).length"
+              label="Other calls"
+              :text="`+${hiddenCalls(height).length}`"
+              :items="hiddenCalls(height)"
+            />
+          </div>
+          <div class="calls" role="group" aria-label="CRI calls">
+            <button
+              v-for="call in shownCalls(height)"
+              :key="keyOf(call)"
+              class="call"
+              :class="{
+                earlier: isEarlier(call),
+                failed: call.error,
+                current: call === current,
+                later: !playback.reached(calls.indexOf(call)),
+              }"
+              :aria-pressed="call === chosenCall"
+              @click="callChoice = call === chosenCall ? undefined : keyOf(call)"
+            >
+              <span class="third">{{ calls.indexOf(call) + 1 }}</span>
+              <b class="clip">{{ callLabel(call) }}</b>
+              <span class="third clip about">{{ call.method }}</span>
+              <span v-if="call.error" class="error">failed</span>
+            </button>
+            <span v-if="down" class="call failed error">No call is answered now</span>
+            <span v-else-if="networkProblem" class="call failed error" :title="networkProblem"
+              >No new IPs: CNI not ready</span
+            >
+            <template v-else-if="calls.length === 0">
+              <span v-for="text in usualCalls" :key="text" class="call usual third">{{ text }}</span>
+            </template>
+          </div>
         </div>
-        <div class="calls" role="group" aria-label="CRI calls">
-          <button
-            v-for="call in shownCalls(height)"
-            :key="keyOf(call)"
-            class="call"
-            :class="{
-              earlier: isEarlier(call),
-              failed: call.error,
-              current: call === current,
-              later: !playback.reached(calls.indexOf(call)),
-            }"
-            :aria-pressed="call === chosenCall"
-            @click="callChoice = call === chosenCall ? undefined : keyOf(call)"
-          >
-            <span class="third">{{ calls.indexOf(call) + 1 }}</span>
-            <b class="clip">{{ callLabel(call) }}</b>
-            <span class="third clip about">{{ call.method }}</span>
-            <span v-if="call.error" class="error">failed</span>
+        <SandboxBox
+          v-if="pod?.pod"
+          data-anchor="sandbox"
+          :name="pod.pod"
+          :pod="pod"
+          :step="playback.step"
+          :width="width * 0.53"
+          :height="height - 16 - stripHeight(height)"
+        />
+        <span v-else class="tile missing" data-anchor="sandbox">No sandbox</span>
+        <div class="images" data-part="images">
+          <span class="heading">Images</span>
+          <div class="stacks">
+            <ImageStack
+              v-for="image in images.slice(0, imageRooms(height))"
+              :key="image.id"
+              :image="image"
+              :data-anchor="image.id"
+              @click="$emit('image', image.id)"
+            />
+            <MoreItems
+              :count="images.length - imageRooms(height)"
+              label="Other images"
+              :items="images.slice(imageRooms(height)).map(({ repoTags, id }) => repoTags[0] ?? id)"
+            />
+            <span v-if="pull" class="tile pull" :class="pull.error ? 'broken' : 'missing'"
+              >{{ pull.error ? 'Could not pull' : 'Pulling' }} {{ shortImage(pull.about) }}</span
+            >
+          </div>
+          <button v-if="view" class="second all" @click="$emit('image', undefined)">
+            {{ counted(view.images.length, 'image') }} on this node{{ isEarlierWork ? ' now' : '' }}
           </button>
-          <span v-if="down" class="call failed error">No call is answered now</span>
-          <span v-else-if="networkProblem" class="call failed error" :title="networkProblem"
-            >No new IPs: CNI not ready</span
-          >
-          <template v-else-if="calls.length === 0">
-            <span v-for="text in usualCalls" :key="text" class="call usual third">{{ text }}</span>
-          </template>
         </div>
+        <OtherSandboxes
+          v-if="view && stripHeight(height) && !isEarlierWork"
+          class="strip"
+          :view="view"
+          :chosen="pod?.pod"
+          :rooms="fitting(width - 220, 200)"
+          @choose="chosen = $event"
+        />
+        <span v-else-if="!isAvailable('observe.topic')" class="strip third"
+          >Other sandboxes, ports, later processes and memory usage are shown only for the present.</span
+        >
       </div>
-      <SandboxBox
-        v-if="pod?.pod"
-        data-anchor="sandbox"
-        :name="pod.pod"
-        :pod="pod"
-        :step="playback.step"
-        :width="width * 0.53"
-        :height="height - 16 - stripHeight(height)"
-      />
-      <span v-else class="tile missing" data-anchor="sandbox">No sandbox</span>
-      <div class="images" data-part="images">
-        <span class="heading">Images</span>
-        <div class="stacks">
-          <ImageStack
-            v-for="image in images.slice(0, imageRooms(height))"
-            :key="image.id"
-            :image="image"
-            :data-anchor="image.id"
-            @click="$emit('image', image.id)"
-          />
-          <MoreItems
-            :count="images.length - imageRooms(height)"
-            label="Other images"
-            :items="images.slice(imageRooms(height)).map(({ repoTags, id }) => repoTags[0] ?? id)"
-          />
-          <span v-if="pull" class="tile pull" :class="pull.error ? 'broken' : 'missing'"
-            >{{ pull.error ? 'Could not pull' : 'Pulling' }} {{ shortImage(pull.about) }}</span
-          >
-        </div>
-        <button v-if="view" class="second all" @click="$emit('image', undefined)">
-          {{ counted(view.images.length, 'image') }} on this node{{ isEarlierWork ? ' now' : '' }}
-        </button>
-      </div>
-      <OtherSandboxes
-        v-if="view && stripHeight(height) && !isEarlierWork"
-        class="strip"
-        :view="view"
-        :chosen="pod?.pod"
-        :rooms="fitting(width - 220, 200)"
-        @choose="drawn.chosen = $event"
-      />
-      <span v-else-if="!isAvailable('observe.topic')" class="strip third"
-        >Other sandboxes, ports, later processes and memory usage are shown only for the present.</span
-      >
-    </div>
+    </template>
   </StoryCard>
 </template>
 

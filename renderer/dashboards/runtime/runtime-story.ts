@@ -2,13 +2,28 @@ import type { HealthMark } from '../../../main/api/kinds/kind.ts'
 import { asSentence, capitalized } from '../../../preload/contract/letter-case.ts'
 import { criWords } from '../../../preload/contract/work-wording.ts'
 import { secondsText } from '../../../preload/contract/shutdown-text.ts'
-import type { CallRecord, CriContainer, CriRecord, CriSandbox, CriView } from '../../../preload/contract/topics/node.ts'
+import type {
+  CallRecord,
+  CriContainer,
+  CriImage,
+  CriRecord,
+  CriSandbox,
+  CriView,
+} from '../../../preload/contract/topics/node.ts'
 import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
 import { code, prose, type Prose } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
 import { briefError, podText, type Story } from '../node/story.ts'
 
 export const shortImage = (image: string): string => image.split('@')[0]!.split('/').at(-1)!
+
+/** Short names, except where two images would then have the same one. */
+export function imageLabels(images: readonly CriImage[]): string[] {
+  const names = images.map(({ repoTags, id }) => repoTags[0] ?? id.slice(0, 19))
+  const shorts = names.map(shortImage)
+  return shorts.map((short, index) => (shorts.indexOf(short) === shorts.lastIndexOf(short) ? short : names[index]!))
+}
+
 const isTeardown = ({ method }: CallRecord): boolean => /^(Stop|Remove)/.test(method)
 
 export function containerMark({ state, exitCode }: CriContainer): HealthMark {

@@ -1,10 +1,9 @@
-import { computed, reactive } from 'vue'
+import { computed, reactive, type Ref } from 'vue'
 import { isSystemNamespace } from '../../../main/api/machinery/system-namespace.ts'
 import { machineOf } from '../../../preload/contract/process-id.ts'
 import type { CriRecord, CriView } from '../../../preload/contract/topics/node.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import { useRecords, type Part, type RecordOf } from '../../shared/stores/part.ts'
-import { useChoice } from '../node/use-choice.ts'
 import { useNodeRecords } from '../node/use-node-records.ts'
 import { presentRecord, sandboxesOf, withUsage } from './runtime-story.ts'
 
@@ -14,17 +13,18 @@ export interface DrawnSandbox {
   readonly record: RecordOf<'cri-call'> | undefined
   readonly pod: CriRecord | undefined
   readonly isLoading: boolean
-  /** A pod that the user chose among the node's, as `namespace/name`. */
-  chosen: string | undefined
+  /** The user follows a pod. */
+  readonly isFollowing: boolean
 }
 
+/** `chosen` is a pod that the user chose among the node's, as `namespace/name`. */
 export function useSandbox(
   part: Part<'cri-call'>,
   machine: () => string,
   view: () => CriView | undefined,
+  chosen: Readonly<Ref<string | undefined>>,
 ): DrawnSandbox {
   const own = useNodeRecords(part, 'cri-call', machine)
-  const chosen = useChoice(() => part.position)
   const record = computed(() =>
     chosen.value === undefined ? own.shown : own.records.findLast(({ facts }) => facts.pod === chosen.value),
   )
@@ -49,5 +49,5 @@ export function useSandbox(
     return presentRecord(present, chosen.value ?? own.pod) ?? presentRecord(present, sandboxesOf(present)[0]?.pod)
   })
   const isLoading = computed(() => own.isLoading || (!isLive.value && !record.value && past.isLoading))
-  return reactive({ record, pod, isLoading, chosen }) as DrawnSandbox
+  return reactive({ record, pod, isLoading, isFollowing: computed(() => own.pod !== undefined) }) as DrawnSandbox
 }

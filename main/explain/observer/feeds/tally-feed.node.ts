@@ -28,7 +28,11 @@ export function listenUse(
   emit: (view: UseView) => void,
 ): () => void {
   const chosen = (): Machine[] => [...machines.values()].filter((each) => name === undefined || each.name === name)
-  return sendPaced(poller, () => kernel.executed, () => emit(useView(chosen(), kernel.now())))
+  return sendPaced(
+    poller,
+    () => kernel.executed,
+    () => emit(useView(chosen(), kernel.now())),
+  )
 }
 
 function sendPaced(poller: Poller, version: () => number, send: () => void): () => void {

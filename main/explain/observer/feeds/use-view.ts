@@ -44,7 +44,6 @@ function nodeUse(name: string, state: RuntimeState, now: number): NodeUse {
     cpuMillis: containers.reduce((sum, { cpuMillis }) => sum + cpuMillis, systemCpuMillis),
     memoryBytes: containers.reduce((sum, { memoryBytes }) => sum + memoryBytes, systemMemoryBytes),
     containers,
-    imageCount: state.images.count,
     imageBytes: state.images.usedBytes,
     diskBytes: state.diskBytes,
   }

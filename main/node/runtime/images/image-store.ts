@@ -27,10 +27,6 @@ export class ImageStore {
     return this.#images.size === 0
   }
 
-  get count(): number {
-    return this.#images.size
-  }
-
   /** Shares the contents of a store that no longer changes. */
   share(template: ImageStore): void {
     this.#images = template.#images

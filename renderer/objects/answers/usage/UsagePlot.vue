@@ -19,7 +19,7 @@ const size = useSize(useTemplateRef('plot'))
 /** In pixels. */
 const labelSize = { width: 104, height: 16 }
 const axis = computed(() => buildTimeAxis(props.chart))
-const top = computed(() => findTop(props.chart, props.resource))
+const top = computed(() => findTop(props.chart, props.resource, props.kind === 'Node'))
 const x = (time: number): number => axis.value.x(time)
 const y = (amount: number): number => 100 - (100 * amount) / top.value
 const boundText = (amount: number): string =>
@@ -52,13 +52,13 @@ const lines = computed(() => {
     const amount = props.chart.bounds.findLast((each) => each[part][props.resource] > 0)?.[part][props.resource]
     if (!amount) return []
     const names = { Pod: part, Node: part === 'limit' ? 'allocatable' : 'requests' }[props.kind] ?? `${part}s`
-    const labelTop = Math.max(topMin, y(amount))
+    const labelTop = Math.max(topMin, 0, y(amount))
     topMin = labelTop + (100 * labelSize.height) / size.height
     return {
       part,
       labelTop,
-      text: `${names} ${boundText(amount)}`,
-      path: drawSteps(props.chart, part, props.resource, x, y),
+      text: `${names} ${boundText(amount)}${amount > top.value ? ' ↑' : ''}`,
+      path: amount > top.value ? '' : drawSteps(props.chart, part, props.resource, x, (each) => Math.max(0, y(each))),
     }
   })
 })

@@ -34,10 +34,14 @@ export function buildTimeAxis({ from, at, samples, bounds, marks }: UsageChart):
   return { minutes, start, ticks, x: (time) => Math.max(0, (100 * (time - start)) / (at - start)) }
 }
 
-/** Finds the top of a plot: its highest request or limit, or a round amount above a higher usage. */
-export function findTop({ samples, bounds }: UsageChart, resource: Resource): number {
-  const bound = Math.max(0, ...bounds.flatMap(({ request, limit }) => [request[resource], limit[resource]]))
+/**
+ * Finds the top of a plot: its highest request or limit, or a round amount above a higher usage. A node's bounds would
+ * flatten a small usage, so they are then left above the plot.
+ */
+export function findTop({ samples, bounds }: UsageChart, resource: Resource, isNode = false): number {
+  const all = bounds.flatMap(({ request, limit }) => [request[resource], limit[resource]])
   const used = Math.max(0, ...samples.map((sample) => sample[resource]))
+  const bound = Math.max(0, ...all.filter((amount) => !isNode || used === 0 || amount <= 5 * used))
   // Usage at a limit is measured a little above it.
   if (bound > 0 && used <= 1.02 * bound) return bound
   if (resource === 'memory') return 2 ** Math.ceil(Math.log2(Math.max(used, 4 * mebibyte)))

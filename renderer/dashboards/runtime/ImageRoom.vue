@@ -1,0 +1,88 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { bytesText, counted } from '../../../main/text/number.ts'
+import type { NodeUse } from '../../../preload/contract/topics/node-work.ts'
+import type { CriImage } from '../../../preload/contract/topics/node.ts'
+import MoreItems from '../../shared/design/MoreItems.vue'
+import { useNavigation } from '../../shared/stores/navigation.ts'
+import MeterBar from '../picture/MeterBar.vue'
+import ShortName from '../picture/ShortName.vue'
+import { fitting } from '../picture/use-size.ts'
+import { imageLabels } from './runtime-story.ts'
+
+/** The room that images take: each one's on one node, or else each node's. The largest come first. */
+const props = defineProps<{ nodes: readonly NodeUse[]; images: readonly CriImage[] | undefined; height: number }>()
+const emit = defineEmits<{ image: [id: string | undefined] }>()
+const navigation = useNavigation()
+const lines = computed(() => {
+  const { images, nodes } = props
+  const labels = imageLabels(images ?? [])
+  const all = images
+    ? images.map(({ id, sizeBytes }, index) => ({
+        name: labels[index]!,
+        bytes: sizeBytes,
+        open: () => emit('image', id),
+      }))
+    : nodes.map(({ name, imageBytes }) => ({
+        name,
+        bytes: imageBytes,
+        open: () => navigation.adjust({ on: name, path: [], tab: 'images' }),
+      }))
+  return all.sort((a, b) => b.bytes - a.bytes)
+})
+const shown = computed(() => {
+  const rooms = fitting(props.height - 40, 24)
+  return lines.value.slice(0, lines.value.length > rooms ? rooms - 1 : rooms)
+})
+const hidden = computed(() => lines.value.slice(shown.value.length))
+const total = (field: 'imageBytes' | 'diskBytes'): string =>
+  bytesText(props.nodes.reduce((sum, node) => sum + node[field], 0))
+</script>
+
+<template>
+  <div class="image-room" data-part="images">
+    <span class="heading">{{ images ? counted(images.length, 'image') : 'Images on each node' }}</span>
+    <span class="second" title="A layer that images share takes its room once on each node"
+      >{{ total('imageBytes') }} of {{ total('diskBytes') }} on disk</span
+    >
+    <button v-for="({ name, bytes, open }, index) in shown" :key="index" class="line" @click="open">
+      <ShortName :name="name" />
+      <MeterBar :label="bytesText(bytes)" :used="bytes" :total="lines[0]!.bytes" aria-hidden="true" />
+      <span class="second">{{ bytesText(bytes) }}</span>
+    </button>
+    <MoreItems
+      :count="hidden.length"
+      :label="images ? 'Other images' : 'Images on other nodes'"
+      :items="hidden.map(({ name, bytes }) => `${name}: ${bytesText(bytes)}`)"
+    />
+  </div>
+</template>
+
+<style scoped>
+.image-room {
+  display: grid;
+  grid-template-columns: minmax(0, max-content) minmax(24px, 1fr) max-content;
+  align-content: start;
+  column-gap: var(--space-2);
+  padding-top: 3px;
+  font-variant-numeric: tabular-nums;
+}
+.image-room > * {
+  grid-column: 1 / -1;
+}
+.line {
+  display: grid;
+  grid-template-columns: subgrid;
+  align-items: center;
+  height: 24px;
+}
+.line:hover {
+  color: var(--accent-text);
+}
+.line > :last-child {
+  text-align: right;
+}
+.more-items :deep(> button) {
+  min-height: 24px;
+}
+</style>
