@@ -28,7 +28,7 @@ const props = defineProps<{
   height: number
 }>()
 const resource = defineModel<Resource>({ required: true })
-defineEmits<{ choose: [pod: PodFigures] }>()
+const emit = defineEmits<{ choose: [pod: PodFigures] }>()
 /** In px. */
 const [lineHeight, boxMargin, headAndFoot] = [26, 5, 56]
 const listedMax = 200
@@ -67,6 +67,10 @@ const hidden = computed(() => ordered.value.map(({ pod }) => pod).filter((pod) =
 const hasNodes = computed(() => props.namesNodes && props.width > 800)
 const hasBars = computed(() => props.width > 640)
 
+const runs = ({ containers }: PodFigures): boolean => containers.some(({ use }) => use)
+/** A pod that does not run may have no sandbox to draw, so its chip opens the inspector. */
+const opening = (pod: PodFigures): { onChoose?: () => void } => (runs(pod) ? { onChoose: () => emit('choose', pod) } : {})
+
 /** Of a pod with very many containers, those that use most. */
 function containersOf({ containers }: PodFigures): readonly ContainerFigures[] {
   if (containers.length <= linesMax.value + 1) return containers
@@ -104,12 +108,12 @@ const lineOf = (container: ContainerFigures): string =>
       v-for="pod in shown"
       :key="pod.key"
       class="box"
-      :class="{ system: isSystemNamespace(pod.pod), ended: isMeasured && !pod.containers.some(({ use }) => use) }"
+      :class="{ system: isSystemNamespace(pod.pod), ended: isMeasured && !runs(pod) }"
       role="group"
       :aria-label="`Sandbox of ${pod.pod} on ${pod.node}`"
     >
       <span class="pod">
-        <PodChip :pod="pod.pod" @choose="$emit('choose', pod)" />
+        <PodChip :pod="pod.pod" v-bind="opening(pod)" />
         <ShortName v-if="hasNodes" class="node third" :name="pod.node" />
       </span>
       <div v-for="container in containersOf(pod)" :key="container.name" class="container">
@@ -149,7 +153,7 @@ const lineOf = (container: ContainerFigures): string =>
           :text="`+ ${counted(hidden.length, 'more pod')}`"
         >
           <span v-for="pod in hidden.slice(0, listedMax)" :key="pod.key" class="other">
-            <PodChip :pod="pod.pod" @choose="(close(), $emit('choose', pod))" />
+            <PodChip :pod="pod.pod" v-bind="opening(pod)" @click="close" />
             <span class="second">{{ pod.containers.map(lineOf).join(' · ') }}</span>
           </span>
           <span v-if="hidden.length > listedMax" class="second">and {{ hidden.length - listedMax }} that use less</span>

@@ -54,9 +54,9 @@ afterAll(async () => {
 })
 
 test.each([
-  ['nodes', /Now.*system pods, and no pod of yours/],
+  ['nodes', /Now.*Fullest by use: controlplane, at \d+%/],
   ['kube-proxy', /Now.*kube-dns leads to 2 pods/],
-  ['runtime', /Now.*System pod .* has a sandbox/],
+  ['runtime', /Now.*\d+ containers are running/],
   ['dns', /Now.*only the names of the system’s Services/],
 ])('%s shows the present in an untouched lab, without scrolling', async (view, caption) => {
   await go(view)
@@ -67,7 +67,14 @@ test.each([
 
 test('the kubelet follows the user’s pods to their node, and shows where one is stuck', async () => {
   await go('nodes')
+  await named('group', 'Node controlplane').getByRole('button', { name: /^\d+ probes$/ }).click()
+  await named('group', 'Probes of controlplane').getByText('Readiness probe passed: kube-apiserver').waitFor()
+  await expectAccessible(page)
+  await page.keyboard.press('Escape')
+  await named('button', /controlplane \d+ pods/).click()
+  await shows('caption', /Now.*system pods, and no pod of yours/)
   await shows('lanes', 'kube-apiserver')
+  await go('nodes')
   await tryOffered('Start a pod')
   await shows('caption', /started pod site, which was Ready after/)
   await named('group', 'Pod site')
@@ -90,8 +97,14 @@ test('the kubelet follows the user’s pods to their node, and shows where one i
 })
 
 test('the runtime builds a sandbox, adds a container and removes both', async () => {
-  await go('runtime')
+  await go('runtime?on=controlplane')
+  await named('button', 'Memory').click()
+  await shows('caption', /The most memory, \d+Mi, goes to system pod kube-apiserver/)
+  await expectAccessible(page)
+  await named('button', 'kube-system/kube-apiserver-controlplane').click()
+  await shows('caption', /Now.*System pod .* has a sandbox/)
   await shows('calls', 'kubelet')
+  await go('runtime')
   await tryOffered('Build a pod')
   await shows('container', /PID 1\s*redis-server/)
   await shows('calls', /RunPodSandbox.*PullImage.*CreateContainer.*StartContainer/)
@@ -159,11 +172,11 @@ test('a dashboard lists its work on all nodes, opens each item, and says when it
   await shows('caption', 'built pod pair-')
 
   await run('kubectl get pods')
-  await shows('caption', /Now.*has a sandbox with .*Your last command/)
+  await shows('caption', /Now.*containers are running.*Your last command/)
   await switchSide(page, 'Earlier work').click()
   await shows('caption', /At \d.*kubectl create.*built pod pair-/)
   await switchSide(page, 'Now').click()
-  await shows('caption', /Now.*has a sandbox/)
+  await shows('caption', /Now.*containers are running/)
   await run('kubectl delete deployment pair')
 })
 

@@ -49,13 +49,15 @@ async function differences(component: ComponentName): Promise<string[]> {
 
 /** A stream sends at most a few times a second, so the picture gets that time to catch up with the paused lab. */
 async function judged(component: ComponentName): Promise<string[]> {
-  // The judges read one node's picture.
-  if ((await instanceName()) === 'all') await app.page.getByLabel('Instance').selectOption('worker-1')
+  const isAll = (await instanceName()) === 'all'
   let found: string[] = []
   const agrees = async () => (found = await differences(component)).length === 0
   await until(`${component} agrees`, 15_000, agrees).catch((error) => found.length > 0 || Promise.reject(error))
   counts.screens++
-  return found
+  if (!isAll) return found
+  await app.page.getByLabel('Instance').selectOption('worker-1')
+  await settled(app.page)
+  return [...found, ...(await judged(component))]
 }
 
 async function frameFaults(component: ComponentName, line): Promise<string[]> {

@@ -15,7 +15,33 @@ const plain = (word = ''): string => word.toLowerCase().replace(/^(starting|stuc
 const perGi = { Ki: 2 ** 20, Mi: 2 ** 10, Gi: 1 }
 const wholeGi = (quantity: string): number => Math.round(parseFloat(quantity) / perGi[/[KMG]i/.exec(quantity)![0]])
 
+const millis = (quantity = '0'): number => parseFloat(quantity) * (quantity.endsWith('m') ? 1 : 1_000)
+
+const judgeAllNodes: Judge = async ({ figure, cluster }) => {
+  const cards = await rowsOf(figure.locator('.card'), { name: wholeName, pods: '.pods', cpu: '[data-resource=cpu]' })
+  const nodes = await cluster.list('/api/v1/nodes')
+  const claims: Claim[] = [{ about: 'the number of nodes', drawn: cards.length, actual: nodes.length }]
+  for (const { name, pods: count, cpu } of cards) {
+    const [node, pods] = [named(nodes, name), await podsOn(cluster, name!)]
+    const active = pods.filter(({ status }) => !/Succeeded|Failed/.test(status.phase))
+    const requested = active
+      .flatMap(({ spec }) => spec.containers)
+      .reduce((sum, { resources }) => sum + millis(resources?.requests?.cpu), 0)
+    const [, brief, full] = /(\d+)% requested|requested\s*\d+m\s*(\d+)%/.exec(cpu!) ?? []
+    claims.push(
+      { about: `the pods of ${name}`, drawn: parseInt(count!), actual: isReady(node) ? pods.length : NaN },
+      {
+        about: `the CPU requests of ${name}`,
+        drawn: Number(brief ?? full),
+        actual: Math.floor((100 * requested) / millis(node.status.allocatable.cpu)),
+      },
+    )
+  }
+  return claims
+}
+
 export const judge: Judge = async ({ figure, state, instance, cluster }) => {
+  if (instance === 'all') return judgeAllNodes({ figure, state, instance, cluster })
   const pods = await podsOn(cluster, instance)
   const claims: Claim[] = []
   const claim = (about: string, drawn: unknown, actual: unknown) => claims.push({ about, drawn, actual })

@@ -6,7 +6,7 @@ const statusesOf = (pod) =>
 const runningIn = (pod): string[] => statusesOf(pod).flatMap(({ name, state }) => (state.running ? name : []))
 const hasEnded = (pod): boolean => /Succeeded|Failed/.test(pod?.status.phase)
 
-export const judge: Judge = async ({ figure, state, instance, cluster }) => {
+const judgeSandbox: Judge = async ({ figure, state, instance, cluster }) => {
   // A pod gets its IP with its sandbox.
   const pods = (await podsOn(cluster, instance)).filter(({ status }) => status.podIP)
   const claims: Claim[] = []
@@ -39,5 +39,41 @@ export const judge: Judge = async ({ figure, state, instance, cluster }) => {
     ],
     [pod?.metadata.name, runningIn(pod).length, hasEnded(pod)],
   )
+  return claims
+}
+
+const judgeContainers: Judge = async ({ figure, instance, cluster }) => {
+  const pods = instance === 'all' ? await cluster.list('/api/v1/pods') : await podsOn(cluster, instance)
+  const claims: Claim[] = []
+  for (const box of await figure.getByRole('group', { name: /^Sandbox of/ }).all()) {
+    const [, name, node] = /of (\S+) on (\S+)/.exec((await box.getAttribute('aria-label'))!)!
+    const running = await rowsOf(box.locator('.container:has(.mark.running)'), { name: wholeName })
+    const pod = named(
+      pods.filter(({ spec }) => spec.nodeName === node),
+      name,
+    )
+    claims.push({
+      about: `the running containers of ${name}`,
+      drawn: running.map((each) => each.name).sort(),
+      actual: runningIn(pod).sort(),
+    })
+  }
+  const sentence = await sentenceOf(figure)
+  if (!sentence.includes('with an error'))
+    claims.push({ about: sentence, drawn: parseInt(sentence), actual: pods.flatMap(runningIn).length })
+  return claims
+}
+
+/** A node's present lists its containers, and a click opens one pod's sandbox. */
+export const judge: Judge = async (judged) => {
+  const { figure, instance } = judged
+  const list = figure.locator('.sandbox-list')
+  await list.or(figure.locator('[data-part=sandbox]')).waitFor()
+  if ((await list.count()) === 0) return judgeSandbox(judged)
+  const claims = await judgeContainers(judged)
+  if (instance === 'all') return claims
+  await list.locator('.box:not(.ended) .pod-chip').first().click()
+  claims.push(...(await judgeSandbox(judged)))
+  await figure.getByRole('button', { name: 'All containers' }).click()
   return claims
 }
