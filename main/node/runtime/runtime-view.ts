@@ -41,6 +41,7 @@ export function runtimeView(
         .slice(0, processesMax)
         .map(({ pid, command }) => ({ pid, command: commandText(command, container) })),
     })),
+    removedCpuMs: state.removedCpuMs,
     images: state.images.details(),
   }
 }

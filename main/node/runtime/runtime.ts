@@ -407,6 +407,7 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
     if (!container) return
     if (container.state === 'running') await this.stopContainer(containerId, 0)
     await this.#spend(costs.removeContainer)
+    if (this.#state.containers.has(containerId)) this.#state.removedCpuMs += container.endedCpuMs
     this.#state.containers.delete(containerId)
     this.#state.logs.delete(container.log.path)
     const sandbox = this.#state.sandboxes.get(container.sandboxId)

@@ -67,6 +67,8 @@ export class RuntimeState {
   shims: Scope | undefined
   /** Counts for as long as the shims run. */
   changes: Tally<'change', Exclude<ChangeLabel, 'change'>> | undefined
+  /** The CPU time of the containers that were removed. */
+  removedCpuMs = 0
   readonly cpu = new CpuSamples(housekeepingMs)
   readonly #listeners = new Set<(event: RuntimeEvent) => void>()
   #memory: MachineMemory | undefined

@@ -57,6 +57,8 @@ export interface CriView {
   readonly sandboxes: readonly CriSandbox[]
   /** Why the network plugin cannot give a sandbox an IP. */
   readonly networkProblem?: string
+  /** The CPU time of the containers that are no longer listed, with which the node's total never falls. */
+  readonly removedCpuMs?: number
   readonly containers: readonly CriContainer[]
   readonly images: readonly CriImage[]
 }

@@ -3,7 +3,6 @@ import { computed } from 'vue'
 import { code, prose } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
 import { targetId } from '../../../preload/contract/debugger.ts'
-import { minuteMs } from '../../../preload/contract/tally.ts'
 import { kubeletWork } from '../../../preload/contract/topics/node-work.ts'
 import { conditionsOf } from '../../../main/explain/objects/health.ts'
 import { useLatest } from '../../shared/bridge/stream.ts'
@@ -94,7 +93,10 @@ const open = (on: string): void => navigation.adjust({ on, path: [] })
     :target="targetId('kubelet', machine)"
   >
     <div
-      v-for="({ shown, hidden, columns, isBrief, podCount, hasTrend }, index) in arrange(width, height)"
+      v-for="({ shown, hidden, columns, isBrief, hasCounts, podCount, isWide, hasTrend }, index) in arrange(
+        width,
+        height,
+      )"
       :key="index"
       class="all-nodes"
     >
@@ -106,8 +108,8 @@ const open = (on: string): void => navigation.adjust({ on, path: [] })
             <span v-else class="pods error">not ready</span>
           </button>
           <LoadMeters :load="card.load" :is-brief="isBrief" />
-          <BusiestPods v-if="card.use && podCount > 0" :use="card.use" :limit="podCount" />
-          <template v-if="tally">
+          <BusiestPods v-if="card.use && podCount > 0" :use="card.use" :limit="podCount" :has-memory="isWide" />
+          <template v-if="tally && hasCounts">
             <span v-if="isGap(tally, card.key)" class="work third">Its work was not counted</span>
             <WorkCounts
               v-else
@@ -116,7 +118,7 @@ const open = (on: string): void => navigation.adjust({ on, path: [] })
               :of="card.key"
               none="No probe, restart or pull"
             >
-              <span v-if="countedMs(tally, card.key) < Math.min(minuteMs, countedMs(tally)) - 5_000" class="third"
+              <span v-if="countedMs(tally, card.key) < countedMs(tally) - 5_000" class="third"
                 >In {{ Math.ceil(countedMs(tally, card.key) / 1_000) }} s:</span
               >
             </WorkCounts>
@@ -179,6 +181,7 @@ const open = (on: string): void => navigation.adjust({ on, path: [] })
   align-items: center;
   justify-content: space-between;
   gap: var(--space-3);
+  min-height: 24px;
 }
 .rest :deep(button),
 .other {

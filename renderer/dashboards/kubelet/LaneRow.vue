@@ -213,7 +213,7 @@ const stages = computed(() =>
   :is(.is-done, .is-skipped) .text {
     display: none;
   }
-  .lit :is(.is-done, .is-skipped) .station {
+  &.lit :is(.is-done, .is-skipped) .station {
     padding: 2px;
   }
 }

@@ -151,7 +151,7 @@ const selectLease = (): void =>
   width: 100%;
   height: 20px;
   fill: none;
-  stroke: var(--state-running);
+  stroke: var(--text-third);
   stroke-width: 1.5;
   stroke-linejoin: round;
 }

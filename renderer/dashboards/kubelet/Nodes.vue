@@ -5,6 +5,7 @@ import type { Health } from '../../../main/api/kinds/kind.ts'
 import type { MachineView } from '../../../preload/contract/observe.ts'
 import { referenceTo, type ApiObject } from '../../../main/explain/objects/object.ts'
 import { buildCommand } from '../../../main/text/build-command.ts'
+import { useLatest } from '../../shared/bridge/stream.ts'
 import type { DataColumn } from '../../shared/design/data-table.ts'
 import DataTable from '../../shared/design/DataTable.vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
@@ -13,8 +14,6 @@ import { useCluster } from '../../shared/stores/cluster.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useTerminals } from '../../shared/stores/terminals.ts'
-import { pointsOf } from '../charts/series.ts'
-import { useMetrics } from '../charts/use-samples.ts'
 import ResourceTable from './ResourceTable.vue'
 
 /** Every node, and the facts and resources of the chosen one. */
@@ -64,11 +63,8 @@ const facts = computed(() => {
   const taints = spec?.taints?.map(({ key, effect }) => `${key}:${effect}`).join(', ') || 'none'
   return `kubelet ${status?.nodeInfo?.kubeletVersion ?? '–'}, up to ${status?.allocatable?.['pods'] ?? 0} pods. Taints: ${taints}.`
 })
-const samples = useMetrics(() => lab.runtimeOf(row.value?.name ?? '')?.id)
-const usage = computed(() => ({
-  cpu: pointsOf(samples.value, { key: 'cpuMs', rate: true }).at(-1) ?? undefined,
-  memory: samples.value.at(-1)?.values['memoryBytes'],
-}))
+const { value: use } = useLatest('observe.use', () => row.value && { machine: row.value.name })
+const usage = computed(() => ({ cpu: use.value?.nodes[0]?.cpuMillis, memory: use.value?.nodes[0]?.memoryBytes }))
 </script>
 
 <template>

@@ -45,9 +45,10 @@ const runtimeFault = computed(() => {
 const total = computed(() => props.tally && nodeWork(props.tally, props.machine))
 const workOf = (lane: PodLane): Work | undefined => total.value && podWork(props.tally!, laneKey(lane))
 /** The counts have columns of their own, or else a line under each lane. */
-const hasColumns = computed(() => total.value !== undefined && props.width > 900)
+const hasColumns = computed(() => total.value !== undefined && props.width > 940)
 const laneHeight = computed(() => (total.value && !hasColumns.value ? 50 : 27))
-const trackWidth = computed(() => props.width - (hasColumns.value ? 210 : 0))
+/** The width that would leave the stages as much room without the counts' columns. */
+const trackWidth = computed(() => props.width - (hasColumns.value ? 310 : 0))
 const hasPurposes = computed(() => trackWidth.value > 760 && props.height > 110)
 const isSystem = ({ namespace }: PodLane): boolean => isSystemNamespace(namespace)
 const rooms = computed(() =>
@@ -157,7 +158,7 @@ const firstRow = computed(() => (props.unseen.length > 0 ? 4 : 3))
   min-height: 0;
 }
 .counted {
-  grid-template-columns: minmax(130px, 2fr) repeat(7, minmax(0, 1fr)) 120px repeat(3, minmax(66px, max-content));
+  grid-template-columns: minmax(130px, 3fr) repeat(7, minmax(60px, 1fr)) 120px repeat(3, minmax(66px, max-content));
 }
 .period {
   grid-area: 1 / 10 / 2 / -1;

@@ -11,7 +11,12 @@ import { fitting } from '../picture/use-size.ts'
 import { imageLabels } from './runtime-story.ts'
 
 /** The room that images take: each one's on one node, or else each node's. The largest come first. */
-const props = defineProps<{ nodes: readonly NodeUse[]; images: readonly CriImage[] | undefined; height: number }>()
+const props = defineProps<{
+  nodes: readonly NodeUse[]
+  images: readonly CriImage[] | undefined
+  width: number
+  height: number
+}>()
 const emit = defineEmits<{ image: [id: string | undefined] }>()
 const navigation = useNavigation()
 const lines = computed(() => {
@@ -47,7 +52,13 @@ const total = (field: 'imageBytes' | 'diskBytes'): string =>
     >
     <button v-for="({ name, bytes, open }, index) in shown" :key="index" class="line" @click="open">
       <ShortName :name="name" />
-      <MeterBar :label="bytesText(bytes)" :used="bytes" :total="lines[0]!.bytes" aria-hidden="true" />
+      <MeterBar
+        v-if="!images || width > 320"
+        :label="bytesText(bytes)"
+        :used="bytes"
+        :total="lines[0]!.bytes"
+        aria-hidden="true"
+      />
       <span class="second">{{ bytesText(bytes) }}</span>
     </button>
     <MoreItems
@@ -61,7 +72,7 @@ const total = (field: 'imageBytes' | 'diskBytes'): string =>
 <style scoped>
 .image-room {
   display: grid;
-  grid-template-columns: minmax(0, max-content) minmax(24px, 1fr) max-content;
+  grid-template-columns: minmax(0, max-content) minmax(min-content, 1fr) max-content;
   align-content: start;
   column-gap: var(--space-2);
   padding-top: 3px;
@@ -80,6 +91,7 @@ const total = (field: 'imageBytes' | 'diskBytes'): string =>
   color: var(--accent-text);
 }
 .line > :last-child {
+  grid-column: 3;
   text-align: right;
 }
 .more-items :deep(> button) {

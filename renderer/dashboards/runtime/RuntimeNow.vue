@@ -28,52 +28,61 @@ const story = computed((): Story => {
   return plainStory(isAvailable('observe.use') ? 'Loading…' : 'CPU, memory and images are shown only for the present.')
 })
 
-/** In px. In a narrow room, the images and the trend go below the sandboxes if they fit there. */
+/** In px. The images and the trend stand beside the sandboxes, or else below them if they fit there. */
 function layOut(width: number, height: number) {
   const [innerWidth, innerHeight] = [width - 24, height - 17]
   const side = Math.round(Math.min(380, Math.max(230, 0.26 * innerWidth)))
-  const isBeside = innerWidth - side > 560
-  const below = !isBeside && innerHeight > 300 ? 144 : 0
-  const hasTrend = !isBeside || innerHeight > 220
-  return {
-    isBeside,
-    hasTrend,
-    hasAside: isBeside || below > 0,
-    side: `${side}px`,
-    list: { width: isBeside ? innerWidth - side - 24 : innerWidth, height: innerHeight - below },
-    imagesHeight: isBeside ? innerHeight - (hasTrend ? 116 : 0) : below - 8,
+  const list = { width: innerWidth - side - 24, height: innerHeight }
+  if (list.width < 560) {
+    const below = innerHeight > 300 ? 144 : 0
+    return {
+      shape: 'below',
+      list: { width: innerWidth, height: innerHeight - below },
+      images: below ? { width: innerWidth / 2 - 12, height: below - 8 } : undefined,
+      hasTrend: below > 0,
+    }
   }
+  // One node has fewer pods than images.
+  if (props.machine !== undefined && innerHeight > 400)
+    return {
+      shape: 'around',
+      list: { ...list, height: innerHeight - 116 },
+      images: { width: side, height: innerHeight },
+      hasTrend: true,
+    }
+  const hasTrend = innerHeight > 240
+  return { shape: 'beside', list, images: { width: side, height: innerHeight - (hasTrend ? 130 : 0) }, hasTrend }
 }
 </script>
 
 <template>
   <StoryCard v-slot="{ width, height }" label="What the containers use" :story="story">
     <div
-      v-for="({ isBeside, hasAside, hasTrend, side, list, imagesHeight }, index) in [layOut(width, height)]"
+      v-for="({ shape, list, images, hasTrend }, index) in [layOut(width, height)]"
       :key="index"
       class="runtime-now"
-      :class="{ beside: isBeside }"
-      :style="{ '--side': side }"
+      :class="shape"
+      :style="{ '--side': `${images?.width ?? 0}px` }"
     >
       <SandboxList
         v-model="resource"
+        style="grid-area: list"
         :pods="pods"
         :tally="tally"
         :is-measured="use !== undefined"
         :names-nodes="machine === undefined"
-        :width="list.width"
-        :height="list.height"
+        v-bind="list"
         @choose="({ pod, node }) => $emit('choose', pod, node)"
       />
-      <div v-if="use && hasAside" class="aside">
-        <ImageRoom
-          :nodes="use.nodes"
-          :images="machine === undefined ? undefined : view?.images"
-          :height="imagesHeight"
-          @image="$emit('image', $event)"
-        />
-        <CpuTrend v-if="hasTrend" :view="use" />
-      </div>
+      <ImageRoom
+        v-if="use && images"
+        style="grid-area: images"
+        :nodes="use.nodes"
+        :images="view?.images"
+        v-bind="images"
+        @image="$emit('image', $event)"
+      />
+      <CpuTrend v-if="use && hasTrend" class="cpu" :view="use" />
     </div>
   </StoryCard>
 </template>
@@ -81,18 +90,19 @@ function layOut(width: number, height: number) {
 <style scoped>
 .runtime-now {
   display: grid;
-  grid-template: 1fr auto / minmax(0, 1fr);
-}
-.beside {
-  grid-template: 1fr / minmax(0, 1fr) var(--side);
   column-gap: 24px;
 }
-.aside {
-  display: grid;
-  grid-template-columns: repeat(2, minmax(0, 1fr));
-  gap: 12px 24px;
+.below {
+  grid-template: 'list list' 1fr 'images trend' auto / minmax(0, 1fr) minmax(0, 1fr);
 }
-.beside > .aside {
-  grid-template: auto 1fr / minmax(0, 1fr);
+.beside {
+  grid-template: 'list images' auto 'list trend' 1fr / minmax(0, 1fr) var(--side);
+}
+.around {
+  grid-template: 'list images' auto 'trend images' 1fr / minmax(0, 1fr) var(--side);
+}
+.cpu {
+  grid-area: trend;
+  margin-top: 8px;
 }
 </style>

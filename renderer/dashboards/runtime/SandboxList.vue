@@ -64,12 +64,15 @@ const shown = computed(() => {
   return pods.filter((pod) => kept.has(pod))
 })
 const hidden = computed(() => ordered.value.map(({ pod }) => pod).filter((pod) => !shown.value.includes(pod)))
-const hasNodes = computed(() => props.namesNodes && props.width > 800)
-const hasBars = computed(() => props.width > 640)
+const hasNodes = computed(() => props.namesNodes && props.width > 880)
+/** Bars give way before names do, and that of the chosen resource last. */
+const hasBar = (name: Resource): boolean => props.width > (name === resource.value ? 620 : 960)
+const useColumns = computed(() => resources.map((name) => (hasBar(name) ? 'minmax(96px, 1.2fr)' : '66px')).join(' '))
 
 const runs = ({ containers }: PodFigures): boolean => containers.some(({ use }) => use)
 /** A pod that does not run may have no sandbox to draw, so its chip opens the inspector. */
-const opening = (pod: PodFigures): { onChoose?: () => void } => (runs(pod) ? { onChoose: () => emit('choose', pod) } : {})
+const opening = (pod: PodFigures): { onChoose?: () => void } =>
+  runs(pod) ? { onChoose: () => emit('choose', pod) } : {}
 
 /** Of a pod with very many containers, those that use most. */
 function containersOf({ containers }: PodFigures): readonly ContainerFigures[] {
@@ -87,7 +90,7 @@ const lineOf = (container: ContainerFigures): string =>
 </script>
 
 <template>
-  <div class="sandbox-list" :class="{ barless: !hasBars }" data-part="sandboxes">
+  <div class="sandbox-list" :style="{ '--uses': useColumns }" data-part="sandboxes">
     <div class="head">
       <span class="heading">Pod <small>(sandbox)</small></span>
       <span class="heading">Container</span>
@@ -110,6 +113,7 @@ const lineOf = (container: ContainerFigures): string =>
       class="box"
       :class="{ system: isSystemNamespace(pod.pod), ended: isMeasured && !runs(pod) }"
       role="group"
+      :title="`On ${pod.node}`"
       :aria-label="`Sandbox of ${pod.pod} on ${pod.node}`"
     >
       <span class="pod">
@@ -127,7 +131,7 @@ const lineOf = (container: ContainerFigures): string =>
           <span v-for="name in resources" :key="name" class="use" :title="useLabel(container, name)">
             <span>{{ amountText(amountOf(container, name), name) }}</span>
             <MeterBar
-              v-if="hasBars"
+              v-if="hasBar(name)"
               :label="useLabel(container, name)"
               :used="amountOf(container, name)"
               :total="scales[name]"
@@ -171,15 +175,11 @@ const lineOf = (container: ContainerFigures): string =>
 .sandbox-list {
   display: grid;
   grid-template-columns:
-    minmax(140px, 3.4fr) minmax(96px, 1.5fr) repeat(2, minmax(96px, 1.4fr))
-    minmax(42px, max-content) minmax(60px, max-content);
+    minmax(120px, 3.4fr) minmax(84px, 2fr) var(--uses)
+    minmax(42px, max-content) minmax(44px, max-content);
   align-content: start;
-  gap: 3px var(--space-3);
+  gap: 3px var(--space-2);
   font-variant-numeric: tabular-nums;
-}
-.barless {
-  grid-template-columns: minmax(120px, 2fr) minmax(84px, 1fr) 48px 66px 42px minmax(42px, max-content);
-  column-gap: 6px;
 }
 .head,
 .box,

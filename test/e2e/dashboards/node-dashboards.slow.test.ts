@@ -67,7 +67,9 @@ test.each([
 
 test('the kubelet follows the user’s pods to their node, and shows where one is stuck', async () => {
   await go('nodes')
-  await named('group', 'Node controlplane').getByRole('button', { name: /^\d+ probes$/ }).click()
+  await named('group', 'Node controlplane')
+    .getByRole('button', { name: /^\d+ probes$/ })
+    .click()
   await named('group', 'Probes of controlplane').getByText('Readiness probe passed: kube-apiserver').waitFor()
   await expectAccessible(page)
   await page.keyboard.press('Escape')

@@ -65,8 +65,14 @@ const readers: Readonly<Record<string, (view: never, now: number) => Reading>> =
     instances: view.instances.length,
     loadBalancers: view.loadBalancers.length,
   }),
-  cri: ({ containers }: { containers: { cpuMs: number; memoryBytes: number }[] }) => ({
-    cpuMs: sum(containers, 'cpuMs'),
+  cri: ({
+    containers,
+    removedCpuMs = 0,
+  }: {
+    containers: { cpuMs: number; memoryBytes: number }[]
+    removedCpuMs?: number
+  }) => ({
+    cpuMs: removedCpuMs + sum(containers, 'cpuMs'),
     memoryBytes: sum(containers, 'memoryBytes'),
   }),
   rules: ({ services }: { services: { connections: number }[] }) => ({ connections: sum(services, 'connections') }),
