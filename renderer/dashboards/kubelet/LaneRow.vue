@@ -42,6 +42,7 @@ const stages = computed(() =>
       :key="stage.name"
       class="stage"
       :class="[`is-${stage.state}`, { arriving: index + 1 === step }]"
+      :disabled="stage.state === 'waiting'"
       :tabindex="lit ? 0 : -1"
       :aria-label="`${stageTitles[stage.name][1]}: ${stage.label || 'not reached'}`"
       :title="stageText(stage)"

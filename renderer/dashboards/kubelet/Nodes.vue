@@ -80,7 +80,7 @@ const usage = computed(() => ({ cpu: use.value?.nodes[0]?.cpuMillis, memory: use
         @choose="({ name }) => navigation.adjust({ on: name, path: [], tab: 'nodes' })"
       />
     </Panel>
-    <Panel :title="row.name" :note="row.machine?.address ?? ''">
+    <Panel :title="row.name">
       <template #tools>
         <button v-if="row.node" class="button" @click="navigation.selectObject(referenceTo(row.node))">
           Inspect node
@@ -95,7 +95,9 @@ const usage = computed(() => ({ cpu: use.value?.nodes[0]?.cpuMillis, memory: use
         </button>
       </template>
       <div class="facts">
-        <p class="second selectable">{{ healthOf(row).sentence }}. {{ facts }}</p>
+        <p class="second selectable">
+          {{ healthOf(row).sentence }}. {{ row.machine ? `Address ${row.machine.address}.` : '' }} {{ facts }}
+        </p>
         <ResourceTable v-if="row.node" :node="row.node" :pods="podsOf(row)" :usage="usage" />
       </div>
     </Panel>

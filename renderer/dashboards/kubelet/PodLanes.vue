@@ -160,6 +160,16 @@ const firstRow = computed(() => (props.unseen.length > 0 ? 4 : 3))
 .counted {
   grid-template-columns: minmax(130px, 3fr) repeat(7, minmax(60px, 1fr)) 120px repeat(3, minmax(66px, max-content));
 }
+/* A stage with a short title gives its room to the pods' names. */
+@container picture (max-width: 760px) {
+  .lanes {
+    grid-template-columns: 164px 5fr 6.6fr 6.6fr 3.8fr 3.6fr 4.4fr 5.4fr 112px;
+  }
+  .stage {
+    min-width: 0;
+    justify-content: center;
+  }
+}
 .period {
   grid-area: 1 / 10 / 2 / -1;
   place-self: end;

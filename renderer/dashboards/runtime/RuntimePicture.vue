@@ -209,7 +209,7 @@ const hiddenCalls = (height: number): string[] =>
           class="strip"
           :view="view"
           :chosen="pod?.pod"
-          :rooms="fitting(width - 220, 200)"
+          :rooms="fitting(width - 260, 270)"
           @choose="chosen = $event"
         />
         <span v-else-if="!isAvailable('observe.topic')" class="strip third"

@@ -7,7 +7,7 @@ import { bridge } from '../../../shared/bridge/bridge.ts'
 import { useCluster } from '../../../shared/stores/cluster.ts'
 import { useWatchedUsage } from '../../../shared/stores/watched-usage.ts'
 import { eventually, show, shownElement, withLab } from '../../../testing/mount.ts'
-import { drawSteps, splitRuns } from './plot.ts'
+import { drawSteps, findTop, splitRuns } from './plot.ts'
 import UsageOverTime from './UsageOverTime.vue'
 
 afterEach(() => setRealCluster(undefined))
@@ -58,4 +58,13 @@ test('no line crosses a gap, a kill, or a time without a limit', () => {
   const bounds = [10, 20, 0, 30].map((cpu, time) => ({ time, request: none, limit: { ...none, cpu } }))
   const chart: UsageChart = { from: 0, at: 9, state: 'measured', samples, bounds, marks: [] }
   expect(drawSteps(chart, 'limit', 'cpu', Number, Number)).toBe('M0 10H1L1 20H2M3 30H9')
+})
+
+test('a node’s plot leaves out a bound that would flatten its usage', () => {
+  const chartOf = (cpu: number) =>
+    ({ samples: [{ cpu }], bounds: [{ request: { cpu: 1e8 }, limit: { cpu: 4e9 } }] }) as unknown as UsageChart
+  expect(findTop(chartOf(4e7), 'cpu', true)).toBe(1e8)
+  expect(findTop(chartOf(3e8), 'cpu', true)).toBe(5e8)
+  expect(findTop(chartOf(2e9), 'cpu', true)).toBe(4e9)
+  expect(findTop(chartOf(4e7), 'cpu')).toBe(4e9)
 })
