@@ -187,6 +187,11 @@ const open = (on: string): void => navigation.adjust({ on, path: [] })
 .other {
   min-height: 24px;
 }
+.other {
+  display: flex;
+  align-items: center;
+  gap: var(--space-2);
+}
 .cpu {
   flex: 1;
 }

@@ -37,7 +37,6 @@ const meters = computed(() =>
       </p>
       <MeterBar
         v-if="isBrief"
-        class="used"
         :label="label"
         :used="used.amount ?? 0"
         :total="total"
@@ -77,7 +76,7 @@ b {
   color: var(--text);
 }
 .brief .meter {
-  margin-top: 3px;
+  margin-block: 2px;
 }
 .bar {
   display: grid;
@@ -94,7 +93,8 @@ b {
 .unknown {
   grid-column: span 3;
 }
-.used {
+.used,
+.brief {
   --meter-colour: var(--accent);
 }
 </style>

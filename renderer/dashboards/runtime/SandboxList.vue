@@ -66,7 +66,7 @@ const shown = computed(() => {
 const hidden = computed(() => ordered.value.map(({ pod }) => pod).filter((pod) => !shown.value.includes(pod)))
 const hasNodes = computed(() => props.namesNodes && props.width > 880)
 /** Bars give way before names do, and that of the chosen resource last. */
-const hasBar = (name: Resource): boolean => props.width > (name === resource.value ? 620 : 960)
+const hasBar = (name: Resource): boolean => props.width > (name === resource.value ? 620 : 850)
 const useColumns = computed(() => resources.map((name) => (hasBar(name) ? 'minmax(96px, 1.2fr)' : '66px')).join(' '))
 
 const runs = ({ containers }: PodFigures): boolean => containers.some(({ use }) => use)
