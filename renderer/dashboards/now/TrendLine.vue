@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { countText, rateText } from '../../../main/text/number.ts'
-import { trendMs, trendStepMs, type TallyView } from '../../../preload/contract/tally.ts'
+import { minuteMs, trendStepMs, type TallyView } from '../../../preload/contract/tally.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 import { scaleTop } from '../charts/scale.ts'
 import { tense } from '../picture/tense.ts'
-import { gapsOf, minuteCounts, ratesOf, steepestChange, trendPath } from './trend.ts'
+import { gapsOf, minuteCounts, ratesOf, sinceFirstCount, steepestChange, trendPath } from './trend.ts'
 
-/** Ten minutes of a tally's rate, with the story that began as it changed most. It fills the height that it is given. */
+/** Up to ten minutes of a tally's rate, with the story that began as it changed most. It fills its given height. */
 const props = defineProps<{
   view: Pick<TallyView, 'trend' | 'trendTo'>
   /** With the unit, such as "Requests a second". */
@@ -24,10 +24,13 @@ const props = defineProps<{
 const commands = useCommands()
 const subject = useSubject()
 const values = computed(() =>
-  props.countsMinutes
-    ? minuteCounts(props.view.trend)
-    : ratesOf(props.view.trend, props.field ?? 'count', props.perMs ?? 1_000),
+  sinceFirstCount(
+    props.countsMinutes
+      ? minuteCounts(props.view.trend)
+      : ratesOf(props.view.trend, props.field ?? 'count', props.perMs ?? 1_000),
+  ),
 )
+const spanMs = computed(() => values.value.length * trendStepMs)
 const text = (rate: number): string => (props.format ?? (props.countsMinutes ? countText : rateText))(rate)
 const peak = computed(() => Math.max(0, ...values.value.map((value) => value ?? 0)))
 const top = computed(() => scaleTop(values.value))
@@ -40,7 +43,7 @@ const summary = computed(() => {
 const mark = computed(() => {
   const index = steepestChange(values.value)
   if (index === undefined) return undefined
-  const from = props.view.trendTo - trendMs
+  const from = props.view.trendTo - spanMs.value
   const end = from + (index + 1) * trendStepMs
   const near = commands.stories
     .flatMap(({ id, origin, title, startedAt, happenings = [] }) => [
@@ -50,7 +53,7 @@ const mark = computed(() => {
     .filter(({ time }) => time < end && time >= end - 2 * trendStepMs)
     .sort((a, b) => a.time - b.time)
   const story = near.find(({ isUsers }) => isUsers) ?? near[0]
-  return story && { story, share: (story.time - from) / trendMs }
+  return story && { story, share: (story.time - from) / spanMs.value }
 })
 const percent = (share: number): string => `${100 * share}%`
 </script>
@@ -89,7 +92,7 @@ const percent = (share: number): string => `${100 * share}%`
       </template>
     </div>
     <p class="axis second">
-      <span>10 min {{ tense('ago', 'before') }}</span
+      <span>{{ spanMs / minuteMs }} min {{ tense('ago', 'before') }}</span
       ><span>{{ tense('now', 'then') }}</span>
     </p>
   </div>

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { steadyOrder } from './steady-order.ts'
-import { gapsOf, minuteCounts, ratesOf, steepestChange, trendPath } from './trend.ts'
+import { gapsOf, minuteCounts, ratesOf, sinceFirstCount, steepestChange, trendPath } from './trend.ts'
 
 test('rows trade places only for a clear lead', () => {
   const items = (counts) => Object.entries(counts).map(([key, count]) => ({ key, count }))
@@ -27,4 +27,10 @@ test('a burst in a short step counts as itself for a minute, and a gap stays a g
   const step = (count: number, countedMs = 15_000) => ({ count, sum: 0, countedMs })
   const trend = [null, step(16, 500), step(1), step(0), step(0), step(0), null]
   expect(minuteCounts(trend)).toEqual([null, 16, 17, 17, 17, 1, null])
+})
+
+test('a chart begins in the minute of its first value, and keeps later gaps', () => {
+  const gap = (steps) => Array(steps).fill(null)
+  expect(sinceFirstCount([...gap(31), 0, ...gap(7), 2])).toEqual([...gap(3), 0, ...gap(7), 2])
+  expect(sinceFirstCount([...gap(39), 1])).toHaveLength(8)
 })

@@ -13,6 +13,14 @@ export const minuteCounts = (trend: readonly (TrendStep | null)[]): Value[] =>
     return step && minute.reduce((sum, each) => sum + (each?.count ?? 0), 0)
   })
 
+/** Leaves out whole minutes before the first value, so that a young lab's chart is not mostly a gap. */
+export function sinceFirstCount(values: readonly Value[]): Value[] {
+  const perMinute = minuteMs / trendStepMs
+  const first = values.findIndex((value) => value !== null)
+  const minutes = first < 0 ? 0 : Math.ceil((values.length - first) / perMinute)
+  return values.slice(-Math.max(2, minutes) * perMinute)
+}
+
 /** An SVG path in a box of 100 by 100, which a gap interrupts. */
 export function trendPath(values: readonly Value[], top: number): string {
   return values
