@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import { hasFailed, obstacleTexts, replyText } from '../../../preload/contract/network-wording.ts'
 import type { DnsAttempt } from '../../../preload/contract/topics/node-network.ts'
+import FittedName from '../../shared/design/FittedName.vue'
 
 /** One name of the search list, on its way through the name server's address and the plugins to where it ended. */
 const props = defineProps<{
@@ -42,7 +43,7 @@ const stem = computed(() => (props.name.startsWith(props.typed) ? props.typed : 
     <span class="name">
       <span class="third">{{ position }}</span>
       <span class="tile fact"
-        ><b class="clip">{{ stem }}</b
+        ><b class="stem"><FittedName :name="stem" /></b
         ><span class="clip suffix">{{ name.slice(stem.length) }}</span></span
       >
       <span v-if="note" class="third note">{{ note }}</span>
@@ -113,6 +114,11 @@ const stem = computed(() => (props.name.startsWith(props.typed) ? props.typed : 
   border: 1px dashed var(--hairline-strong);
   background: none;
   color: var(--text-third);
+}
+.stem {
+  display: flex;
+  flex: none;
+  max-width: 100%;
 }
 .suffix {
   color: var(--text-second);

@@ -63,10 +63,12 @@ const hidden = computed(
           :data-anchor="keyOf(service)"
           @click="navigation.selectObject(coreReference('Service', keyOf(service)))"
         >
-          <ShortName :name="service.name" />
-          <span v-if="keyOf(service) === marked || service.name.length < 16" class="fact second clip wide data">{{
-            missed && keyOf(service) === marked ? 'not searched' : service.data === 'None' ? 'headless' : service.data
-          }}</span>
+          <span class="one-line"
+            ><ShortName :name="service.name" />
+            <span class="fact second data">{{
+              missed && keyOf(service) === marked ? 'not searched' : service.data === 'None' ? 'headless' : service.data
+            }}</span></span
+          >
         </button>
       </div>
       <span v-if="!server?.serviceCount" class="tile missing">None known</span>
@@ -107,9 +109,8 @@ const hidden = computed(
   gap: var(--space-2);
   min-height: 24px;
 }
-.data {
-  flex: none;
-  max-width: 60%;
+.one-line {
+  flex: 1;
 }
 b {
   font-weight: 600;

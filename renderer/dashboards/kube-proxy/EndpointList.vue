@@ -193,4 +193,10 @@ defineExpose({ shown, isLit })
     display: none;
   }
 }
+/* The chip's mark tells the state too. */
+@container picture (max-width: 760px) {
+  .endpoints:not(.roomy) .facts {
+    display: none;
+  }
+}
 </style>

@@ -352,4 +352,18 @@ function choose(line: RuleLine): void {
     display: none;
   }
 }
+@container picture (max-width: 760px) {
+  .now {
+    grid-template-columns:
+      [callers] minmax(0, 1fr) 4.5cqw [rules] minmax(0, 1.5fr) [pick] 72px 2cqw
+      [pods] minmax(0, 1.5fr);
+  }
+  .beside {
+    line-height: 1;
+    white-space: normal;
+  }
+  .beside :deep(.how) {
+    display: none;
+  }
+}
 </style>

@@ -77,7 +77,7 @@ const wires = computed<Wire[]>(() => {
     :target="targetId('kube-proxy', proxy.machine)"
     :record="scene.record"
   >
-    <div class="proxy">
+    <div class="proxy" :class="{ clientless: !connection }">
       <div class="kernel second">
         <span data-part="proxy"
           >Rules in the node’s kernel ({{ mode }}).
@@ -218,6 +218,14 @@ const wires = computed<Wire[]>(() => {
 @container picture (max-width: 960px) {
   .proxy {
     grid-template-columns: 128px minmax(0, 1fr) 52px minmax(0, max-content) minmax(0, 1.15fr);
+  }
+}
+@container picture (max-width: 760px) {
+  .proxy {
+    column-gap: 2.4cqw;
+  }
+  .clientless {
+    grid-template-columns: 64px minmax(0, 1fr) 52px minmax(0, max-content) minmax(0, 1.1fr);
   }
 }
 @container picture (max-height: 230px) {

@@ -47,7 +47,7 @@ function partsOf(key: string): { name: string; namespace?: string | undefined } 
       v-for="caller in shown"
       :key="caller.key"
       class="tile caller"
-      :class="{ muted: isSystemNamespace(caller.key) }"
+      :class="{ muted: isSystemNamespace(caller.key), long: partsOf(caller.key).name.length > 12 }"
       :data-anchor="`caller ${caller.key}`"
       :title="caller.key"
     >
@@ -80,5 +80,11 @@ function partsOf(key: string): { name: string; namespace?: string | undefined } 
 }
 .caller.tile {
   padding-block: 0;
+}
+/* The name goes before its count, which the wire's width and the line's records still give. */
+@container picture (max-width: 760px) {
+  .long > .count {
+    display: none;
+  }
 }
 </style>
