@@ -33,7 +33,7 @@ function repeatsOf({ facts: { client, rule, destination } }: Connection): number
 const columns: readonly DataColumn<Connection>[] = [
   { title: 'Time', text: ({ time }) => clockText(time), tone: () => 'quiet' },
   { title: 'Client', text: ({ facts: { client } }) => client.pod ?? client.machine, grows: true },
-  { title: 'Service port', text: ({ facts }) => facts.rule?.name ?? '–' },
+  { title: 'Dialed', text: ({ facts }) => facts.rule?.name ?? facts.dialed },
   {
     title: 'Last minute',
     hint: 'How often the rule did the same for this client, whichever pod it picked',
@@ -42,8 +42,7 @@ const columns: readonly DataColumn<Connection>[] = [
     align: 'right',
     whole: true,
   },
-  { title: 'Dialed', text: ({ facts }) => facts.dialed },
-  { title: 'Sent to', text: ({ facts }) => facts.destination?.text ?? '–' },
+  { title: 'Sent to', text: ({ facts }) => facts.destination?.text ?? '–', whole: true },
   {
     title: 'Result',
     text: ({ facts }) => (facts.obstacle ? 'failed' : 'connected'),

@@ -41,7 +41,7 @@ function read({ client, name, candidates, replies }: Search) {
   return { lookup, misses: replies.filter((each) => each !== end && isEmpty(each.reply)) }
 }
 
-const lookUps = ['kube-dns.kube-system', 'nowhere', publicName].map((name) => `wget -qO- -T 1 ${name}:9`).join('; ')
+const lookUps = `wget -qO- kube-dns.kube-system:9153/metrics >/dev/null; nslookup nowhere; nslookup ${publicName}`
 
 /** Counts lookups in the clients' resolver, and queries by the packets on the network. */
 export const judge: NowJudge = {
