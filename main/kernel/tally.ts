@@ -53,6 +53,8 @@ export class Tally<Label extends string = string, Name extends string = string> 
   }
 }
 
+export type TallyOf<Kind extends TallyKind> = Tally<Kind['labels'][number], Kind['names'][number]>
+
 /** A run's tallies. Their histories outlive the processes, so the time between two processes is known as a gap. */
 export class Tallies {
   readonly #now: () => number

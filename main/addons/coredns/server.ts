@@ -1,10 +1,10 @@
-import { dnsQueries, type QueryLabel } from '../../../preload/contract/topics/network-tallies.ts'
+import { dnsQueries } from '../../../preload/contract/topics/network-tallies.ts'
 import { InformerSet } from '../../api/client/informer.ts'
 import type { ApiClient } from '../../api/client/contract.ts'
 import { textResponse, type HttpResponse } from '../../kernel/http.ts'
 import { serveWeb } from '../../kernel/web-server.ts'
 import type { Connection, Protocol } from '../../kernel/network/connection.ts'
-import type { Tally } from '../../kernel/tally.ts'
+import type { TallyOf } from '../../kernel/tally.ts'
 import type { DaemonHost } from '../../node/network/daemon-host.ts'
 import { answerChain, type DnsHandler, type ChainParts } from './answer-chain.ts'
 import { informerRecords, type InformerRecords } from './cluster-records.ts'
@@ -43,7 +43,7 @@ const loopProbeMs = 30_000
 export class DnsServer {
   readonly #host: DaemonHost
   readonly #options: DnsServerOptions
-  readonly #queries: Tally<QueryLabel, QueryLabel>
+  readonly #queries: TallyOf<typeof dnsQueries>
   /** Zones by the names of the loop plugin's probes. */
   readonly #probes = new Map<string, string>()
   #blocks: readonly ActiveBlock[] = []

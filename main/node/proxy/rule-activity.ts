@@ -1,9 +1,9 @@
-import { ruleConnections, ruleKey, type ConnectionLabel } from '../../../preload/contract/topics/network-tallies.ts'
+import { ruleConnections, ruleKey } from '../../../preload/contract/topics/network-tallies.ts'
 import type { Machine } from '../../kernel/machine.ts'
 import type { Flow } from '../../kernel/network/flow.ts'
 import type { NetworkStack } from '../../kernel/network/stack.ts'
 import type { Obstacle } from '../../kernel/network/obstacle.ts'
-import type { Tally } from '../../kernel/tally.ts'
+import type { TallyOf } from '../../kernel/tally.ts'
 import type { NodeRules } from './node-rules.ts'
 import type { ServicePortRules } from './service-rules.ts'
 import type { ProxyEndpoint } from '../../api/kinds/discovery/usable-endpoints.ts'
@@ -30,7 +30,7 @@ export interface RulesReplaced {
 
 export const ruleDecisions = new WeakMap<Flow, RuleDecision>()
 
-const tallies = new WeakMap<NetworkStack, Tally<ConnectionLabel, ConnectionLabel>>()
+const tallies = new WeakMap<NetworkStack, TallyOf<typeof ruleConnections>>()
 
 /** Counts what a machine's rules do until its power goes off, since they work with or without kube-proxy. */
 export function countConnections({ kernel, name, stack, uptime }: Machine): void {

@@ -1,9 +1,9 @@
-import { dnsLookups, type LookupLabel, type LookupResult } from '../../../../preload/contract/topics/network-tallies.ts'
+import { dnsLookups, type LookupResult } from '../../../../preload/contract/topics/network-tallies.ts'
 import { nameKind } from '../../../api/machinery/internet.ts'
 import type { Kernel } from '../../../kernel/kernel.ts'
 import type { NetworkStack } from '../../../kernel/network/stack.ts'
 import { Scope } from '../../../kernel/scope.ts'
-import type { Tally } from '../../../kernel/tally.ts'
+import type { TallyOf } from '../../../kernel/tally.ts'
 import type { DnsSearch } from './lookup-log.ts'
 import type { DnsQuestion, DnsReply } from './message.ts'
 
@@ -15,7 +15,7 @@ interface Progress {
 
 /** Counts each lookup once, by the first reply that decides it, and the misses of its search list apart from it. */
 export class LookupCounter {
-  readonly #tally: Tally<LookupLabel, LookupLabel>
+  readonly #tally: TallyOf<typeof dnsLookups>
   readonly #progress = new WeakMap<DnsSearch, Progress>()
 
   constructor(kernel: Kernel) {
