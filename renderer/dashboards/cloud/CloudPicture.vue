@@ -91,7 +91,9 @@ const failsHealthChecks = computed(
 )
 /** With less room, the lanes' own counts open the calls. */
 const callsHeightMin = 380
-const columnsIn = (width: number) => shareColumns(pairs.value, fitting(width - 150, 97))
+/** A long name needs a wider column to stay recognisable. */
+const columnPx = computed(() => (pairs.value.service.some(({ object }) => (object?.name.length ?? 0) > 20) ? 140 : 97))
+const columnsIn = (width: number) => shareColumns(pairs.value, fitting(width - 150, columnPx.value))
 /** A lane with one pair needs room only for its heading, and leaves the rest to long names. */
 const shareOf = (columns: number, count: number): number => Math.min(columns, Math.max(1.6, count))
 const tracksIn = (width: number): string =>

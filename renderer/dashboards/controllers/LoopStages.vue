@@ -189,7 +189,7 @@ const moment = computed(() => {
 .stages {
   display: grid;
   flex: 1;
-  grid-template-columns: minmax(0, 4fr) minmax(0, 4.6fr) minmax(0, 12fr) minmax(0, 6.2fr);
+  grid-template-columns: minmax(0, 4fr) minmax(min(146px, 25%), 4.6fr) minmax(0, 12fr) minmax(0, 6.2fr);
   gap: 22px;
 }
 .stage,
@@ -203,6 +203,15 @@ const moment = computed(() => {
   padding: 4px 6px;
   border-radius: var(--radius);
   background: color-mix(in srgb, var(--text) 3%, transparent);
+}
+/* A remark that does not fit wraps out of sight. */
+.stage > .heading {
+  display: flex;
+  flex: none;
+  flex-wrap: wrap;
+  align-items: baseline;
+  max-height: 1lh;
+  overflow: clip;
 }
 .body {
   margin-block: auto;

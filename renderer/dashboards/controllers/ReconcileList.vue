@@ -4,6 +4,7 @@ import type { Reconcile } from '../../../preload/contract/topics/controllers.ts'
 import type { ReconcileWrite } from '../../../preload/contract/dashboards.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { useEvents } from '../../shared/bridge/stream.ts'
+import BreakableText from '../../shared/design/BreakableText.vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import MoreItems from '../../shared/design/MoreItems.vue'
 import StateMark from '../../shared/design/StateMark.vue'
@@ -61,7 +62,7 @@ function remark(span: number): string {
           :title="write.error || 'Open the request and its diff'"
           @click="navigation.go('api-server', String(write.spanId))"
         >
-          {{ write.title }}{{ write.error && ' (failed)' }}
+          <span><BreakableText :text="write.title" />{{ write.error && ' (failed)' }}</span>
         </button>
         <MoreItems :count="(known.get(span)?.length ?? 0) - writesMax" label="Other writes">
           <button
@@ -83,7 +84,7 @@ function remark(span: number): string {
 <style scoped>
 li {
   display: grid;
-  grid-template-columns: 10px auto minmax(0, 1fr) minmax(0, 1.3fr) 52px;
+  grid-template-columns: 10px auto minmax(0, 1fr) minmax(min-content, 1.3fr) 52px;
   align-items: baseline;
   gap: var(--space-2);
   padding: 4px var(--space-3);
@@ -105,7 +106,6 @@ li {
   min-height: 20px;
   padding: 0 6px;
   white-space: normal;
-  overflow-wrap: anywhere;
 }
 .duration {
   text-align: right;

@@ -61,7 +61,7 @@ const choose = (name: string): void => navigation.adjust({ path: [name] })
       </span>
       <CountButton :group="loop.accepted" :label="`Writes of ${loop.key}`" :describe="describeWrite" />
       <span v-if="loop.actions.length > 0" class="actions second" :title="loop.actions.join(', ')">
-        <span v-for="action in loop.actions" :key="action">{{ action }}</span>
+        <span v-for="action in loop.actions" :key="action" class="clip">{{ action }}</span>
       </span>
     </div>
     <p class="others">
@@ -135,7 +135,7 @@ const choose = (name: string): void => navigation.adjust({ path: [name] })
   background: var(--depth-0);
   text-align: center;
 }
-/* An action that does not fit whole wraps out of sight. */
+/* A further action that does not fit whole wraps out of sight. */
 .actions {
   display: flex;
   flex-wrap: wrap;
@@ -143,10 +143,7 @@ const choose = (name: string): void => navigation.adjust({ path: [name] })
   height: 1lh;
   overflow: clip;
 }
-.actions::before {
-  content: '';
-  height: 1lh;
-}
+
 .actions > * + *::before {
   content: ', ';
 }

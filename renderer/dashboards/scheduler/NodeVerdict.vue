@@ -125,6 +125,7 @@ function drop(event: DragEvent): void {
   grid-template-columns: var(--columns);
   align-items: center;
   gap: var(--space-3);
+  min-height: min-content;
   max-height: 88px;
   padding-block: 0;
 }

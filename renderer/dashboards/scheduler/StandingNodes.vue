@@ -67,7 +67,11 @@ const rows = computed(() =>
 </script>
 
 <template>
-  <div class="standing-nodes" :class="{ narrow: isNarrow, counted: placed }" data-part="nodes">
+  <div
+    class="standing-nodes"
+    :class="{ narrow: isNarrow, counted: placed, nameless: podColumns === 0 }"
+    data-part="nodes"
+  >
     <div class="row headings">
       <h2 class="heading">Nodes</h2>
       <span class="heading" title="Allocatable resources, less the requests of the node’s pods"
@@ -181,5 +185,8 @@ const rows = computed(() =>
 .narrow .row {
   grid-template-columns: minmax(96px, 1.1fr) minmax(176px, 1.2fr) var(--placed,) minmax(100px, 1fr);
   gap: var(--space-2);
+}
+.narrow.nameless .row {
+  grid-template-columns: minmax(96px, 1fr) minmax(176px, 1fr) var(--placed,) 100px;
 }
 </style>
