@@ -71,10 +71,12 @@ function activityOf(row: RequestRow): string {
 export function clientNote(client: RequestGroup): string {
   const nodes = client.key === '(kubelet)' ? kubeletCount(client) : undefined
   if (nodes) return `on ${counted(nodes, 'node')}`
-  const [most] = groupsOf(client.rows, (row) =>
-    client.key === '(controllers)' && !isHeartbeatRow(row) ? row.labels.client : activityOf(row),
-  )
-  const name = most!.key.replace(/-controller$/, '')
+  // The manager itself renews the Lease, and fills the controllers' caches.
+  const isController = ({ labels }: RequestRow): boolean =>
+    labels.sender === 'controllers' && labels.client !== 'kube-controller-manager'
+  const [most] = groupsOf(client.rows, (row) => (isController(row) ? row.labels.client : activityOf(row)))
+  const name = most!.key
+  if (isController(most!.rows[0]!)) return `busiest: ${name.replace(/-controller$/, '')}`
   if (most!.count === client.count) return name
   return `${most!.count * 2 > client.count ? 'mostly' : 'often'} ${name}`
 }
@@ -112,5 +114,6 @@ export function countsSentence({ all, writes, heartbeats, written }: RequestCoun
   if (heartbeats.count === writes.count) return `${answered} All ${ofWrites} were heartbeats.`
   if (heartbeats.count * 2 > writes.count) return `${answered} Most ${ofWrites} were heartbeats.`
   const most = written.find(({ rows }) => !rows.every(isHeartbeatRow))!
-  return `${answered} ${kindsName(most.rows[0]!)} got ${countText(most.count)} ${ofWrites}.`
+  const beats = heartbeats.count > 1 ? `${countText(heartbeats.count)} were heartbeats and ` : ''
+  return `${answered} Of its ${countText(writes.count)} writes, ${beats}${countText(most.count)} went to ${kindsName(most.rows[0]!)}.`
 }

@@ -14,6 +14,7 @@ test('a rate has gaps where the process was down or restarted', () => {
 test('an old spike does not flatten the chart, and the present always fits', () => {
   const calm = Array(12).fill(2)
   expect(scaleTop([null, 200, ...calm])).toBe(8)
+  expect(scaleTop([120, 60, 110, 40, 30, 2, 2, 2, 2, 2, 2])).toBe(8)
   expect(scaleTop([...calm, 200])).toBe(200)
   expect(scaleTop([0, 5, ...Array(12).fill(0)])).toBe(5)
 })

@@ -81,5 +81,7 @@ export function writesSentence({ all, kinds, heartbeats }: WriteCounts, period: 
   if (heartbeats.count * 2 > all.count)
     return `${saved} ${heartbeats.count === all.count ? 'All' : 'Most'} were heartbeats.`
   const most = kinds.find(({ key }) => !isHeartbeatKind(key))!
-  return most.key === '' ? saved : `${saved} ${storedKindName(most.key)} got ${countText(most.count)} of them.`
+  if (most.key === '') return saved
+  const beats = heartbeats.count > 1 ? `${countText(heartbeats.count)} were heartbeats and ` : ''
+  return `${saved} Of those, ${beats}${countText(most.count)} went to ${storedKindName(most.key)}.`
 }

@@ -20,6 +20,7 @@ test('a gap interrupts the line, and a zero does not', () => {
 
 test('only a change that stands out is marked', () => {
   expect(steepestChange([null, 10, 11, 30, 31])).toBe(3)
+  expect(steepestChange([null, 114, 40, 4, 4, 4])).toBeUndefined()
   expect(steepestChange([null, 10, 11, 10])).toBeUndefined()
 })
 

@@ -1,4 +1,5 @@
 import { minuteMs, trendStepMs, type TrendStep } from '../../../preload/contract/tally.ts'
+import { settled } from '../charts/scale.ts'
 
 type Value = number | null
 
@@ -43,8 +44,9 @@ export function gapsOf(values: readonly Value[]): { readonly from: number; to: n
   return gaps
 }
 
-/** The index of the step with the steepest rise or fall, if that stands out. */
-export function steepestChange(values: readonly Value[]): number | undefined {
+/** The index of the step with the steepest rise or fall, if that stands out. No story causes the calm after a start. */
+export function steepestChange(all: readonly Value[]): number | undefined {
+  const values = settled(all)
   const changes = values.map((value, index) => {
     const before = values[index - 1] ?? null
     return value === null || before === null ? 0 : Math.abs(value - before)
