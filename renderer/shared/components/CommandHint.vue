@@ -35,7 +35,7 @@ const toasts = useToasts()
     <code v-else class="fact selectable" :class="{ clip: !wrap }" :title="shown"
       ><span class="third">$ </span
       ><template v-for="(part, index) in parts" :key="index"
-        ><span v-if="wrap && part.includes('-')" class="word"><BreakableText :text="part" /></span
+        ><span v-if="wrap && /[-/]/.test(part)" class="word"><BreakableText :text="part" /></span
         ><template v-else>{{ part }}</template></template
       ></code
     >

@@ -53,6 +53,8 @@ test.each(FIT_LABS.split(','))('every view fits any window in the lab %s', async
   let places = 0
   async function judge(place: string): Promise<void> {
     places++
+    // The last click may have left the pointer on something that shows a tip.
+    await page.mouse.move(0, 0)
     const keyOf = ({ kind, where }: Miss): string => `${place.split(/[ ,?]/)[0]} ${kind} ${where}`
     // The smallest size comes last, so that the next place opens in it.
     for (const size of sizes.toReversed()) {
