@@ -35,6 +35,11 @@ test('the pods of one Helm release keep the word that says what each is', () => 
   expect(shown[1]).toBe('mon…ope…b2c4d')
 })
 
+test('a short word after a shared start stays whole', () => {
+  const names = ['grafana', 'operator', 'db'].map((name) => `monitoring-kube-prometheus-stack-${name}`)
+  expect(allShortest(names)).toEqual(['mon…grafana', 'mon…operator', 'mon…ck-db'])
+})
+
 test('forty numbered Services keep their whole numbers, also when one is alone', () => {
   const names = Array.from({ length: 40 }, (_, index) => `payments-gateway-eu-west-${index + 1}-internal`)
   expect(new Set(allShortest(names)).size).toBe(40)

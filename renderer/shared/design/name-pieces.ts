@@ -102,6 +102,8 @@ function likelyDifference(name: string): number[] {
 
 /** Helm starts every name of a release alike. After a start this long, the word that differs says what a thing is. */
 const sharedStartMin = 20
+/** If no more than this follows such a start, it stays whole. */
+const shortRestMax = 8
 const generatedWord = /^[bcdfghjklmnpqrstvwxz2456789]{5,10}(-|$)/
 const namesPartAfterSharedStart = (name: string, [from]: Range): boolean =>
   from >= sharedStartMin &&
@@ -121,6 +123,8 @@ export function piecesOf(name: string, others: NameSet): NamePiece[] {
   const cuts = pieces.filter(({ text, kept }) => text.length > kept + 1).length
   const endsSuffice = others.hasOwnEnds(name) && likelyDifference(name).every((position) => position >= ending[0])
   const middle = ranges.filter((range) => namesPartAfterSharedStart(name, range)).slice(0, 1)
+  const shortRest = middle.find(([from]) => name.length - from <= shortRestMax)
+  if (endsSuffice && shortRest) return piecesAround(name, [[Math.min(shortRest[0], ending[0]), name.length]])
   return endsSuffice && cuts > middle.length + 1 ? piecesAround(name, [...middle, ending]) : pieces
 }
 
