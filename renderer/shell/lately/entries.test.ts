@@ -35,6 +35,11 @@ test('counts repeated reads, and keeps each change', () => {
   ])
 })
 
+test('of the cluster’s stories without a happening, lists only a call’s', () => {
+  const stories = [story('probe', 2, { origin: 'cluster' }), story('call', 1, { origin: 'cluster', hasCalls: true })]
+  expect(entriesOf(stories, [])).toMatchObject([{ text: 'call' }])
+})
+
 test('takes from the timeline only the marks that have no story', () => {
   const marks = [
     { type: 'command', time: 1, text: 'kubectl apply' },

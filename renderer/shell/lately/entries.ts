@@ -26,8 +26,8 @@ function entriesOfStory(story: CommandSummary): Entry[] {
     const { title, workload, time, firstAt, count } = happening
     return { key: `${workload} ${title}`, by: 'cluster', text: title, time, firstAt, count, story, happening }
   })
-  // The cluster's story is named after its first happening.
-  if (origin === 'cluster' && happened.length > 0) return happened.reverse()
+  // The cluster's story is listed by its happenings. It has none if a probe failed, and nothing came of that.
+  if (origin === 'cluster' && !story.hasCalls) return happened.reverse()
   const text = commandText(story)
   const key = isRead(story) ? `read ${machine} ${text}` : id
   return [...happened.reverse(), { key, by: origin, text, time: startedAt, firstAt: startedAt, count: 1, story }]
