@@ -73,8 +73,9 @@ export function recordDecisions(trace: Trace, history: History): () => void {
     if (made.set(key, { saw, action }).size > madeMax) made.delete(made.keys().next().value!)
     const election = type === 'elected' ? electionOf(actor, object) : undefined
     const caused = isOld ? undefined : newer(storyOf(event, spanId), storyOfHold(decision, spanId))
-    // A first election is part of a start. Only one that replaces a leader begins a story.
-    const command = caused ?? (election && others.length > 0 ? causes.begin(election) : undefined)
+    // Every start has elections. Only one that replaces the leader on another machine begins a story.
+    const isTakeover = election !== undefined && others.some((key) => key !== nodeKey(machineOf(process)))
+    const command = caused ?? (isTakeover ? causes.begin(election) : undefined)
     // Nothing that is written says when a machine's wait has ended, and Helm's ends with its command.
     const isTracked = !object.startsWith('Node/') && actor !== 'helm'
     if (type === 'waits' && !(isOld && isRetrying) && (awaits.length > 0 || isFault) && isTracked) {
