@@ -23,7 +23,6 @@ interface Search {
   readonly replies: { readonly at: number; readonly name: string; readonly reply: DnsReply | undefined }[]
 }
 
-const publicName = 'example.com'
 const isEmpty = (reply: DnsReply | undefined) => reply?.answers.length === 0 && /NXDOMAIN|NOERROR/.test(reply.status)
 
 /** A search ends with an answer or an error, or when each of its names has had an empty reply. */
@@ -36,12 +35,12 @@ function read({ client, name, candidates, replies }: Search) {
     at: end.at,
     client,
     name: (isFound ? end.name : name).replace('.svc.cluster.local', ''),
-    isFailed: !isFound && !(name === publicName && isEmpty(end.reply)),
+    isFailed: !isFound,
   }
   return { lookup, misses: replies.filter((each) => each !== end && isEmpty(each.reply)) }
 }
 
-const lookUps = `wget -qO- kube-dns.kube-system:9153/metrics >/dev/null; nslookup nowhere; nslookup ${publicName}`
+const lookUps = 'wget -qO- kube-dns.kube-system:9153/metrics >/dev/null; nslookup nowhere; nslookup nowhere.invalid'
 
 /** Counts lookups in the clients' resolver, and queries by the packets on the network. */
 export const judge: NowJudge = {
