@@ -32,7 +32,7 @@ export const judge: Judge = async ({ figure, cluster }) => {
     return claims
   }
 
-  const lines = await rowsOf(figure.locator('.line'), { name: wholeName, answer: '.answer' })
+  const lines = await rowsOf(figure.locator('[data-part=services] > .line'), { name: wholeName, answer: '.answer' })
   for (const { name, answer } of lines) {
     const [service, namespace = ''] = name!.split('.')
     claim(`the answer for ${name}`, answer, answerOf(find(service, namespace), 'pod IPs'))
