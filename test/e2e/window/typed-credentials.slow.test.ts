@@ -75,10 +75,10 @@ describe.runIf(hasDesktop)('credentials that the user types', () => {
     await storyLine(app.page)
       .getByRole('button', { name: /^Story of/ })
       .click()
-    const items = app.page.getByRole('menuitem').filter({ hasText: mask })
+    const items = app.page.getByRole('region', { name: 'Lately' }).locator('[data-entry]', { hasText: mask })
     await expect.poll(() => items.count(), soon).toBe(plantedCommands.length)
     expect(leaksIn(await windowSource())).toEqual([])
-    await app.page.keyboard.press('Escape')
+    await app.page.getByRole('button', { name: 'Close Lately' }).click()
     for (const text of ['Bearer', 'access_token=', 'http://jane:', 'version?token=', 'API_TOKEN=', 'DB_PASSWORD=']) {
       await open(text)
       expect(leaksIn(await windowSource()), text).toEqual([])
