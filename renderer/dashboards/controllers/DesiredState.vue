@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { keyOf } from '../../../main/api/machinery/object.ts'
 import { usePath } from '../../shared/api/collection.ts'
 import { identityOf, referenceTo, type ApiObject } from '../../../main/explain/objects/object.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
@@ -16,10 +15,11 @@ const converged = (object: ApiObject): boolean => hasConverged(object, props.com
 const columns = computed<DataColumn<ApiObject>[]>(() => [
   {
     title: items.value[0]?.kind ?? 'Object',
-    text: keyOf,
+    text: (row) => row.metadata.name,
     mark: (row) => (converged(row) ? 'running' : 'pending'),
     grows: true,
   },
+  { title: 'Namespace', text: (row) => row.metadata.namespace ?? '', tone: () => 'quiet' },
   ...Object.entries({ Desired: props.comparison.desired, ...props.comparison.actual }).map(
     ([title, field]): DataColumn<ApiObject> => ({
       title,

@@ -39,6 +39,8 @@ const room = computed(() => {
 })
 /** Each box then drops a detail, so that the names stay whole. */
 const isTight = computed(() => room.value.apiWidth < 590)
+const hasLongNames = computed(() => props.workloads.some(({ object }) => object.metadata.name.length > 30))
+const dropsCounts = computed(() => isTight.value || (hasLongNames.value && room.value.apiWidth < 900))
 const hasTrend = computed(() => room.value.loops >= 320)
 const loopRows = computed(() =>
   Math.max(2, fitting(room.value.loops - 108 - (hasTrend.value ? 112 : 0), isTight.value ? 50 : 34)),
@@ -115,8 +117,8 @@ const workloadRows = computed(() => {
         :workloads="workloads"
         :rows="workloadRows"
         :is-narrow="room.apiWidth <= 960"
-        :is-tight="isTight"
-        :slots-max="isTight ? 0 : Math.floor((room.apiWidth * 0.3 - 125) / 27)"
+        :is-tight="dropsCounts"
+        :slots-max="dropsCounts ? 0 : Math.floor((room.apiWidth * 0.3 - 125) / 27)"
       >
         <p v-if="!hasOwn" class="tile missing none">Create a Deployment, and its pods appear here.</p>
       </WorkloadTable>

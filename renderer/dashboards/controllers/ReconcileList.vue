@@ -84,9 +84,10 @@ function remark(span: number): string {
 <style scoped>
 li {
   display: grid;
-  grid-template-columns: 10px auto minmax(0, 1fr) minmax(min-content, 1.3fr) 52px;
+  grid-template-columns: 10px auto minmax(0, 1fr) 56px;
+  row-gap: 0;
   align-items: baseline;
-  gap: var(--space-2);
+  column-gap: var(--space-2);
   padding: 4px var(--space-3);
   border-bottom: 1px solid var(--hairline);
 }
@@ -98,6 +99,7 @@ li {
   text-decoration: underline;
 }
 .writes {
+  grid-area: 2 / 3 / auto / -1;
   display: flex;
   flex-wrap: wrap;
   gap: 3px;

@@ -54,7 +54,7 @@ test('a forbidden request shows the missing RBAC rule', async () => {
 
 test('a reconcile links to its writes and their admission changes', async () => {
   await go('controllers/replicaset-controller?tab=controllers')
-  await named('row', /default\/web-\w+ 2 2 2/).waitFor()
+  await named('row', /web-\w+ default 2 2 2/).waitFor()
   await expectAccessible(page)
   await named('listitem', '').filter({ hasText: 'default/web' }).getByText('create pods').first().press('Enter')
   expect(await named('region', 'Mutating admission').innerText()).toContain('serviceAccountName: default')
