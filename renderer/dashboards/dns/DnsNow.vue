@@ -130,7 +130,7 @@ const referenceOf = ({ namespace, name }: DnsServiceRecord): ObjectReference =>
       </div>
       <div class="side">
         <PluginCounts :server="server" :queries="queries" :misses="missesOf(lookups?.rows ?? [])" />
-        <TrendLine v-if="hasTrend && lookups" :view="lookups" heading="Lookups a minute" :per-ms="60_000" />
+        <TrendLine v-if="hasTrend && lookups" :view="lookups" heading="Lookups a minute" counts-minutes />
       </div>
     </div>
   </StoryCard>

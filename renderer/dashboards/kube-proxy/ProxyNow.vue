@@ -241,7 +241,7 @@ function choose(line: RuleLine): void {
           :machine="isAll ? undefined : machine"
           :pitch="podPitch"
         />
-        <TrendLine v-if="hasTrend && tally" :view="tally" heading="Its connections a minute" :per-ms="60_000" />
+        <TrendLine v-if="hasTrend && tally" :view="tally" heading="Its connections a minute" counts-minutes />
         <div v-if="isAll && chosen?.count && nodeRoom >= 52" data-part="nodes">
           <span class="heading">By the node whose rule matched</span>
           <CountBars

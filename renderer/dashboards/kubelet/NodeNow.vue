@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { minuteMs, type TallyView } from '../../../preload/contract/tally.ts'
+import type { TallyView } from '../../../preload/contract/tally.ts'
 import type { KubeletLabel } from '../../../preload/contract/topics/node-work.ts'
 import { useLatest } from '../../shared/bridge/stream.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
@@ -21,7 +21,7 @@ const room = computed(() => {
 <template>
   <div class="node-now">
     <LoadMeters v-if="room" :load="loadOf(room, use?.nodes[0])" :is-brief="false" />
-    <TrendLine :view="tally" heading="Probes a minute" :per-ms="minuteMs" />
+    <TrendLine :view="tally" heading="Probes a minute" counts-minutes />
   </div>
 </template>
 

@@ -6,30 +6,23 @@ import { useCommands } from '../../shared/stores/commands.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 import { scaleTop } from '../charts/scale.ts'
 import { tense } from '../picture/tense.ts'
-import { gapsOf, minuteCounts, ratesOf, sinceFirstCount, steepestChange, trendPath } from './trend.ts'
+import { gapsOf, minuteCounts, ratesOf, sinceFirstCount, steepestRise, trendPath } from './trend.ts'
 
-/** Up to ten minutes of a tally's rate, with the story that began as it changed most. It fills its given height. */
+/** Up to ten minutes of a tally's rate, with the story that began as it rose most. It fills its given height. */
 const props = defineProps<{
   view: Pick<TallyView, 'trend' | 'trendTo'>
   /** With the unit, such as "Requests a second". */
   heading: string
-  /** Default: a second. */
-  perMs?: number
   /** It draws the amounts, and not the count. */
   field?: 'sum'
   format?: (rate: number) => string
-  /** It draws the count of the minute up to each step, for work that comes in rare bursts. */
+  /** It draws the count of the minute up to each step, and not a rate a second. */
   countsMinutes?: boolean
 }>()
 const commands = useCommands()
 const subject = useSubject()
-const values = computed(() =>
-  sinceFirstCount(
-    props.countsMinutes
-      ? minuteCounts(props.view.trend)
-      : ratesOf(props.view.trend, props.field ?? 'count', props.perMs ?? 1_000),
-  ),
-)
+const rates = computed(() => sinceFirstCount(ratesOf(props.view.trend, props.field ?? 'count')))
+const values = computed(() => (props.countsMinutes ? sinceFirstCount(minuteCounts(props.view.trend)) : rates.value))
 const spanMs = computed(() => values.value.length * trendStepMs)
 const text = (rate: number): string => (props.format ?? (props.countsMinutes ? countText : rateText))(rate)
 const peak = computed(() => Math.max(0, ...values.value.map((value) => value ?? 0)))
@@ -41,7 +34,7 @@ const summary = computed(() => {
   return `${last === null ? 'not counted' : text(last)} ${tense('now', 'then')}, at most ${text(peak.value)}`
 })
 const mark = computed(() => {
-  const index = steepestChange(values.value)
+  const index = steepestRise(rates.value)
   if (index === undefined) return undefined
   const from = props.view.trendTo - spanMs.value
   const end = from + (index + 1) * trendStepMs

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { steadyOrder } from './steady-order.ts'
-import { gapsOf, minuteCounts, ratesOf, sinceFirstCount, steepestChange, trendPath } from './trend.ts'
+import { gapsOf, minuteCounts, ratesOf, sinceFirstCount, steepestRise, trendPath } from './trend.ts'
 
 test('rows trade places only for a clear lead', () => {
   const items = (counts) => Object.entries(counts).map(([key, count]) => ({ key, count }))
@@ -12,16 +12,17 @@ test('rows trade places only for a clear lead', () => {
 
 test('a gap interrupts the line, and a zero does not', () => {
   const step = (count, countedMs = 15_000) => ({ count, sum: 0, countedMs })
-  const rates = ratesOf([step(30), step(0), null, step(10, 5_000)], 'count', 1_000)
+  const rates = ratesOf([step(30), step(0), null, step(10, 5_000)], 'count')
   expect(rates).toEqual([2, 0, null, 2])
   expect(trendPath(rates, 2)).toBe('M12.50 0.0h0L37.50 100.0M87.50 0.0h0')
   expect(gapsOf(rates)).toEqual([{ from: 0.5, to: 0.75 }])
 })
 
-test('only a change that stands out is marked', () => {
-  expect(steepestChange([null, 10, 11, 30, 31])).toBe(3)
-  expect(steepestChange([null, 114, 40, 4, 4, 4])).toBeUndefined()
-  expect(steepestChange([null, 10, 11, 10])).toBeUndefined()
+test('only a rise that stands out is marked', () => {
+  expect(steepestRise([null, 10, 11, 30, 31])).toBe(3)
+  expect(steepestRise([null, 114, 40, 4, 4, 4])).toBeUndefined()
+  expect(steepestRise([30, 30, 30, 30, 30, 30, 2, 2])).toBeUndefined()
+  expect(steepestRise([null, 10, 11, 10])).toBeUndefined()
 })
 
 test('a burst in a short step counts as itself for a minute, and a gap stays a gap', () => {

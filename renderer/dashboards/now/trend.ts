@@ -3,9 +3,9 @@ import { settled } from '../charts/scale.ts'
 
 type Value = number | null
 
-/** A step's count or sum for each `perMs`. A gap stays null. */
-export const ratesOf = (trend: readonly (TrendStep | null)[], field: 'count' | 'sum', perMs: number): Value[] =>
-  trend.map((step) => step && (step[field] * perMs) / step.countedMs)
+/** A step's count or sum a second. A gap stays null. */
+export const ratesOf = (trend: readonly (TrendStep | null)[], field: 'count' | 'sum'): Value[] =>
+  trend.map((step) => step && (step[field] * 1_000) / step.countedMs)
 
 /** What was counted in the minute up to each step. Rare work is not scaled up, as it would be in a rate. */
 export const minuteCounts = (trend: readonly (TrendStep | null)[]): Value[] =>
@@ -44,12 +44,12 @@ export function gapsOf(values: readonly Value[]): { readonly from: number; to: n
   return gaps
 }
 
-/** The index of the step with the steepest rise or fall, if that stands out. No story causes the calm after a start. */
-export function steepestChange(all: readonly Value[]): number | undefined {
+/** The index of the step with the steepest rise, if that stands out. Work mostly falls because it is done. */
+export function steepestRise(all: readonly Value[]): number | undefined {
   const values = settled(all)
   const changes = values.map((value, index) => {
     const before = values[index - 1] ?? null
-    return value === null || before === null ? 0 : Math.abs(value - before)
+    return value === null || before === null ? 0 : value - before
   })
   const steepest = Math.max(...changes)
   return steepest > 0.3 * Math.max(...values.map((value) => value ?? 0)) ? changes.indexOf(steepest) : undefined

@@ -95,7 +95,7 @@ export const judge: NowJudge = {
         )
         check(
           `the CPU trend of ${where}`,
-          ratesOf(use.trend, 'sum', 1_000),
+          ratesOf(use.trend, 'sum'),
           countTrend(use.trendTo, (_, end) => cgroups.totalAt(nodes, end)),
         )
       }
