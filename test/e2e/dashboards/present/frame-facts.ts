@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core'
 export interface FrameFacts {
   /** The title line and the lines of the sentence. */
   readonly lines: number
-  /** The buttons above the picture, also those of the title line, without the tabs and the switch. */
+  /** The buttons above the picture, also those of the title line, without tabs, the switch, “Try it” and the list of work. */
   readonly buttons: number
   /** How often one of `commands` stands outside the terminal. */
   readonly mentions: number
@@ -26,9 +26,11 @@ export const frameFacts = (page: Page, commands: readonly string[]): Promise<Fra
     probe.style.color = 'var(--accent)'
     const gold = getComputedStyle(probe).color
     probe.remove()
+    const buttons = document.querySelectorAll('main :is(.top, figcaption) button:not([role=tab], .now-switch *)')
+    const nameOf = (button: Element): string => button.getAttribute('aria-label') ?? button.textContent.trim()
     return {
       lines: linesOf('main .purpose') + linesOf('main figcaption p'),
-      buttons: document.querySelectorAll('main :is(.top, figcaption) button:not([role=tab], .now-switch *)').length,
+      buttons: [...buttons].filter((button) => !/^Try it$|: list all work$/.test(nameOf(button))).length,
       mentions: Math.max(0, ...titles.map((title) => text.join('\n').split(title).length - 1)),
       overflow: Math.max(room.scrollHeight - room.clientHeight, room.scrollWidth - room.clientWidth),
       goldParts: [...room.querySelectorAll('*')].filter((part) => {

@@ -67,7 +67,7 @@ async function frameFaults(component: ComponentName, line): Promise<string[]> {
   const sentence = await figure().locator('figcaption p').innerText()
   return [
     lines > 2 && `${lines} lines`,
-    buttons > 6 && `${buttons} buttons`,
+    buttons > 4 && `${buttons} buttons`,
     mentions > 1 && `the command ${mentions} times`,
     overflow > 0 && `overflows by ${overflow} px`,
     isNow && goldParts > 0 && 'gold in the present',
