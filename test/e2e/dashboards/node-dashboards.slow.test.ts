@@ -207,7 +207,7 @@ test('tabs and the node pageâ€™s routes show resources, CRI calls and a Serviceâ
   await go('nodes/worker-1/proxy')
   await openTab(page, 'Rules')
   await named('row', /default\/web/).click()
-  const endpoints = async () => (await named('group', 'Endpoints').innerText()).match(/\S+:80\s+web-/g)
+  const endpoints = async () => (await named('group', 'Endpoints').innerText()).match(/web-\S+\s+\S+:80/g)
   await expect.poll(endpoints).toHaveLength(2)
   await go('nodes/worker-1/runtime')
   await page.waitForURL(/#\/runtime\?on=worker-1$/)

@@ -17,7 +17,7 @@ import {
   storyPanel,
   walkStory,
 } from './walk-story.ts'
-import { openTimeline, openView, shownSide } from '../support/frame.ts'
+import { chooseInLately, openTimeline, openView, shownSide } from '../support/frame.ts'
 import { viewDeclarations } from '../../../preload/contract/views.ts'
 
 let lab, browser, page, bridge
@@ -115,7 +115,7 @@ async function chooseSecond() {
   await storyLine(page)
     .getByRole('button', { name: /^Story of/ })
     .click()
-  await page.getByRole('menuitem', { name: second }).click()
+  await chooseInLately(page, second, 'Follow on the map')
 }
 
 async function followSecond() {
