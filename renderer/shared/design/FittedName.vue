@@ -11,13 +11,16 @@ const namespacePieces = useNamespacePieces(() => (isAmbiguous.value ? props.name
 
 const slackOf = ({ text, kept }: NamePiece): number => text.length - kept - 1
 /** It gives way first, so that a name is cut once wherever that is enough. */
-const loosest = computed(() => [...pieces.value, ...namespacePieces.value].sort((a, b) => slackOf(b) - slackOf(a))[0])
+const loosest = computed(() => pieces.value.toSorted((a, b) => slackOf(b) - slackOf(a))[0])
+/** A namespace gives way before any of the name. */
+function shrinkOf(piece: NamePiece): number {
+  if (namespacePieces.value.includes(piece)) return 1e8
+  return piece === loosest.value ? 1e4 : 1
+}
 
 /** The ellipsis takes one character, and rounding a little more. */
 const styleOf = (piece: NamePiece): CSSProperties =>
-  slackOf(piece) > 0
-    ? { minWidth: `${piece.kept + 1.2}ch`, flexShrink: piece === loosest.value ? 1e4 : 1 }
-    : { flex: 'none' }
+  slackOf(piece) > 0 ? { minWidth: `${piece.kept + 1.2}ch`, flexShrink: shrinkOf(piece) } : { flex: 'none' }
 </script>
 
 <template>

@@ -46,7 +46,11 @@ export class NameSet {
     }
   }
 
-  /** Whether no other name starts and ends as this one does. */
+  /** The other names that start and end as this one does. */
+  withSameEnds(name: string): string[] {
+    return this.#byEnds.get(endsOf(name))?.filter((other) => other !== name) ?? []
+  }
+
   hasOwnEnds(name: string): boolean {
     return this.#byEnds.get(endsOf(name))?.every((other) => other === name) ?? true
   }
@@ -111,21 +115,51 @@ const namesPartAfterSharedStart = (name: string, [from]: Range): boolean =>
   /[a-z]/.test(name.charAt(from)) &&
   !generatedWord.test(name.slice(from))
 
+/** With more cuts than this, a name reads as noise. */
+const cutsMax = 2
+const cutsOf = (pieces: readonly NamePiece[]): number =>
+  pieces.filter(({ text, kept }) => text.length > kept + 1).length
+const keptOf = (pieces: readonly NamePiece[]): number => pieces.reduce((sum, { kept }) => sum + kept, 0)
+const rangesAround = (name: string, positions: readonly number[]): Range[] =>
+  positions
+    .filter((position) => position > 0)
+    .map((position) => rangeAround(name, position))
+    .sort((a, b) => a[0] - b[0])
+const wordStartsOf = (name: string): number[] =>
+  name.split('').flatMap((character, index) => (separator.test(character) ? [index + 1] : []))
+
 /** Splits `name` so that, however far its pieces are shortened, it still differs from each of `others`. */
-export function piecesOf(name: string, others: NameSet): NamePiece[] {
-  // A pod's suffix already tells it from its owners, whose names it starts with.
-  const differences = others.differences(name, { ofPrefixes: !generatedSuffix.test(name) })
-  const positions = [...differences, ...likelyDifference(name)].filter((position) => position > 0)
-  const ranges = positions.map((position) => rangeAround(name, position)).sort((a, b) => a[0] - b[0])
-  const ending: Range = [Math.max(0, name.length - wholeWordMax), name.length]
-  // A name that is alone, and has no number, is best recognised by its two ends.
-  const pieces = piecesAround(name, ranges.length > 0 ? ranges : [ending])
-  const cuts = pieces.filter(({ text, kept }) => text.length > kept + 1).length
-  const endsSuffice = others.hasOwnEnds(name) && likelyDifference(name).every((position) => position >= ending[0])
+export function piecesOf(name: string, others: NameSet, lastWordMax = shortRestMax): NamePiece[] {
+  const isPod = generatedSuffix.test(name)
+  const lastCharacters = Math.max(0, name.length - wholeWordMax)
+  const lastWord = wordStartsOf(name).at(-1) ?? 0
+  const hasShortLastWord = name.length - lastWord <= lastWordMax
+  const ending: Range = [hasShortLastWord ? Math.min(lastWord, lastCharacters) : lastCharacters, name.length]
+  const likely = likelyDifference(name)
+  const endsSuffice = others.hasOwnEnds(name) && likely.every((position) => position >= ending[0])
+  // A pod's suffix already tells it from its owners, whose names it starts with, and says more than a template's hash.
+  const ranges = rangesAround(name, [...others.differences(name, { ofPrefixes: !isPod }), ...likely]).filter(
+    ([from]) => !(isPod && endsSuffice && from < ending[0] && generatedWord.test(name.slice(from))),
+  )
+  // A name that is alone, and has no number, is best recognised by its start and its last word.
+  const pieces = piecesAround(name, ranges.length === 0 && hasShortLastWord ? [ending] : ranges)
   const middle = ranges.filter((range) => namesPartAfterSharedStart(name, range)).slice(0, 1)
   const shortRest = middle.find(([from]) => name.length - from <= shortRestMax)
   if (endsSuffice && shortRest) return piecesAround(name, [[Math.min(shortRest[0], ending[0]), name.length]])
-  return endsSuffice && cuts > middle.length + 1 ? piecesAround(name, [...middle, ending]) : pieces
+  if (endsSuffice && cutsOf(pieces) > middle.length + 1) return piecesAround(name, [...middle, ending])
+  return cutsOf(pieces) > cutsMax ? piecesByEnding(name, ending[0], others.withSameEnds(name)) : pieces
+}
+
+/** For a path, which parts from the others in many places. The longer its ending, the fewer of them still matter. */
+function piecesByEnding(name: string, latestStart: number, rivals: readonly string[]): NamePiece[] {
+  const partsAt = rivals.map((rival) => name.split('').findIndex((character, index) => character !== rival[index]))
+  const choices = [latestStart, ...wordStartsOf(name).filter((start) => start < latestStart), 0].map((start) => {
+    const positions = partsAt.filter(
+      (position, index) => position < start && rivals[index]!.endsWith(name.slice(start)),
+    )
+    return piecesAround(name, [...rangesAround(name, positions), [start, name.length]])
+  })
+  return choices.filter((pieces) => cutsOf(pieces) <= cutsMax).sort((a, b) => keptOf(a) - keptOf(b))[0]!
 }
 
 function piecesAround(name: string, ranges: readonly Range[]): NamePiece[] {

@@ -7,7 +7,7 @@ const same = (a: Pieces, b: Pieces): boolean =>
   a.length === b.length && a.every(({ text, kept }, index) => text === b[index]?.text && kept === b[index].kept)
 
 /** Names that are on screen together. Each is split against all the others, so no caller lists its siblings. */
-function shownTogether(): (name: () => string | undefined) => ComputedRef<Pieces> {
+function shownTogether(lastWordMax?: number): (name: () => string | undefined) => ComputedRef<Pieces> {
   const names = new NameSet()
   const version = shallowRef(0)
   let isPending = false
@@ -38,14 +38,15 @@ function shownTogether(): (name: () => string | undefined) => ComputedRef<Pieces
     return computed((before) => {
       void version.value
       const shown = name()
-      const pieces = shown ? piecesOf(shown, names) : []
+      const pieces = shown ? piecesOf(shown, names, lastWordMax) : []
       return before && same(before, pieces) ? before : pieces
     })
   }
 }
 
 export const useNamePieces = shownTogether()
-export const useNamespacePieces = shownTogether()
+/** A namespace's last word, such as `production`, is often all that shows of it. */
+export const useNamespacePieces = shownTogether(12)
 
 const namespacesOfName = shallowReactive(new Map<string, readonly string[]>())
 
