@@ -67,10 +67,10 @@ const diagnosis = useDiagnosisVisibility()
   color: inherit;
 }
 .question {
-  display: var(--question-display, block);
-  overflow: hidden;
+  display: var(--question-display, flex);
+  justify-content: center;
   white-space: nowrap;
-  /* Only the name sets the gate's least width. */
+  /* Only the name sets the gate's least width. The longest question borrows from its short neighbours. */
   contain: inline-size;
 }
 .track {

@@ -4,6 +4,7 @@ import type { EtcdView } from '../../../preload/contract/topics/etcd.ts'
 import CommandHint from '../../shared/components/CommandHint.vue'
 import type { DataColumn } from '../../shared/design/data-table.ts'
 import DataTable from '../../shared/design/DataTable.vue'
+import FittedName from '../../shared/design/FittedName.vue'
 import Panel from '../../shared/design/Panel.vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import { clockText } from '../../../main/text/time.ts'
@@ -57,7 +58,7 @@ const columns: readonly DataColumn<MessageRow>[] = [
                 :size="12"
               />
               <span v-if="cell.term" class="third">term {{ cell.term }}</span>
-              <span class="clip">{{ cell.text }}</span>
+              <FittedName :name="cell.text" />
             </div>
           </td>
         </tr>

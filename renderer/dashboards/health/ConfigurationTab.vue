@@ -51,7 +51,7 @@ const settings = computed(() => {
         <tbody>
           <tr v-for="(setting, index) in settings" :key="index">
             <th scope="row" class="fact">
-              {{ setting.name }}{{ setting.name.startsWith('-') ? '=' : ' '
+              <BreakableText :text="setting.name" />{{ setting.name.startsWith('-') ? '=' : ' '
               }}<span class="value"><BreakableText :text="setting.value" /></span>
             </th>
             <td class="second">

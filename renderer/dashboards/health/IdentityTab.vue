@@ -97,7 +97,7 @@ const permissions = computed(() => {
                     Valid for <BreakableText :text="details.alternativeNames.join(', ')" />
                   </p>
                 </td>
-                <td class="fact">{{ details.issuer }}</td>
+                <td class="fact"><BreakableText :text="details.issuer" /></td>
                 <td class="fact">
                   {{ day(details.notAfter) }}
                   <p class="third">{{ distance(details.notAfter) }}</p>

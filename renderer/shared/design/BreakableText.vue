@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Lets a name, a path or JSON wrap after its punctuation, or between the words of camel case. */
 defineProps<{ text: string }>()
-const boundary = /(?<=[/,])(?=[\w"{[])|(?<=[:.=])(?=[a-z"{[])|(?<=[a-z])(?=[A-Z][a-z])/
+const boundary = /(?<=[/,@_])(?=[\w"{[])|(?<=[:.=])(?=[a-z"{[])|(?<=[a-z])(?=[A-Z][a-z])/
 const isName = (text: string): boolean => text.length > 16 && text.length <= 400
 </script>
 
