@@ -214,7 +214,8 @@ label {
 input[type='checkbox'] {
   accent-color: var(--accent);
 }
-@container main (max-width: 760px) {
+/* The paths need the width. */
+@container main (max-width: 900px) {
   .columns {
     grid-template-columns: minmax(0, 1fr);
   }

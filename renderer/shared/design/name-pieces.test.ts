@@ -60,6 +60,18 @@ test('paths that differ in many places are cut at most twice, and stay different
   expect(shown.filter((each) => each.split('…').length > 3)).toEqual([])
 })
 
+test('paths that end in long words stay short', () => {
+  const paths = [
+    '/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicybindings',
+    '/apis/admissionregistration.k8s.io/v1/mutatingadmissionpolicybindings',
+    '/apis/rbac.authorization.k8s.io/v1/rolebindings',
+    '/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies',
+    '/apis/admissionregistration.k8s.io/v1/mutatingadmissionpolicies',
+    '/api/v1/bindings',
+  ]
+  expect(allShortest(paths).slice(0, 2)).toEqual(['/ap…val…cybindings', '/ap…mut…cybindings'])
+})
+
 test('forty numbered Services keep their whole numbers, also when one is alone', () => {
   const names = Array.from({ length: 40 }, (_, index) => `payments-gateway-eu-west-${index + 1}-internal`)
   expect(new Set(allShortest(names)).size).toBe(40)

@@ -153,7 +153,12 @@ export function piecesOf(name: string, others: NameSet, lastWordMax = shortRestM
 /** For a path, which parts from the others in many places. The longer its ending, the fewer of them still matter. */
 function piecesByEnding(name: string, latestStart: number, rivals: readonly string[]): NamePiece[] {
   const partsAt = rivals.map((rival) => name.split('').findIndex((character, index) => character !== rival[index]))
-  const choices = [latestStart, ...wordStartsOf(name).filter((start) => start < latestStart), 0].map((start) => {
+  // An ending that holds all of a long word would be too wide for a column.
+  const insideLongWord = name.length - 2 * wholeWordMax
+  const starts = [latestStart, ...wordStartsOf(name), insideLongWord].filter(
+    (start) => start > 0 && start <= latestStart,
+  )
+  const choices = [...starts, 0].map((start) => {
     const positions = partsAt.filter(
       (position, index) => position < start && rivals[index]!.endsWith(name.slice(start)),
     )
