@@ -310,7 +310,7 @@ b {
     display: none;
   }
   .dns {
-    grid-template-columns: minmax(0, 1fr) 17%;
+    grid-template-columns: minmax(0, 1fr) 160px;
   }
   .path {
     grid-template-columns: minmax(0, 2.8fr) 76px repeat(var(--plugins), minmax(0, 1fr));
