@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { Random } from '../../../../main/kernel/random.ts'
 import { connectBridge } from '../../support/bridge-client.ts'
 import { launchBrowser } from '../../support/browser.ts'
@@ -15,7 +15,10 @@ const {
   FIT_VIEWS = 'network,storage,problems,dialog',
   FIT_LABS = process.env.FIT_VIEWS ? 'shop,helm' : 'helm',
   ORRERY_SCREENSHOTS,
+  ORRERY_TEST_LIMIT_SECONDS,
 } = process.env
+// The whole run takes far longer than the suite allows one test.
+if (ORRERY_TEST_LIMIT_SECONDS) vi.setConfig({ testTimeout: Number(ORRERY_TEST_LIMIT_SECONDS) * 1_000 })
 const wants = (view: string): boolean => FIT_VIEWS === 'all' || FIT_VIEWS.split(',').includes(view)
 
 const smallest = { width: 1100, height: 640 }
