@@ -215,7 +215,7 @@ input[type='checkbox'] {
   accent-color: var(--accent);
 }
 /* The paths need the width. */
-@container main (max-width: 900px) {
+@container main (max-width: 830px) {
   .columns {
     grid-template-columns: minmax(0, 1fr);
   }
