@@ -28,11 +28,10 @@ const text = (rate: number): string => (props.format ?? (props.countsMinutes ? c
 const peak = computed(() => Math.max(0, ...values.value.map((value) => value ?? 0)))
 const top = computed(() => scaleTop(values.value))
 const gaps = computed(() => gapsOf(values.value))
-const summary = computed(() => {
-  const last = values.value.at(-1) ?? null
-  if (values.value.every((value) => value === null)) return 'not counted yet'
-  return `${last === null ? 'not counted' : text(last)} ${tense('now', 'then')}, at most ${text(peak.value)}`
-})
+/** It gives no present figure, because its last step is older than the picture's counts and would contradict them. */
+const summary = computed(() =>
+  values.value.every((value) => value === null) ? 'not counted yet' : `at most ${text(peak.value)}`,
+)
 const mark = computed(() => {
   const index = steepestRise(rates.value)
   if (index === undefined) return undefined
