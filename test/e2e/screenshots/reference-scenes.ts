@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { button, region, runInPalette, typeCommand } from '../branches/branch-story.ts'
 import { connectBridge } from '../support/bridge-client.ts'
-import { chooseFromMenu } from '../support/frame.ts'
+import { chooseFromMenu, switchSide } from '../support/frame.ts'
 import { root, type LabProcess } from '../support/lab-process.ts'
 import { closeStory } from '../window/walk-story.ts'
 import { application } from './application-scene.ts'
@@ -28,6 +28,25 @@ async function shop(lab: LabProcess, page: Page): Promise<void> {
     await skip(60_000)
     await frame()
   })
+}
+
+/** The README's dashboards, during a rush in the shop. */
+async function rush(lab: LabProcess, page: Page): Promise<void> {
+  const { go, click, skip } = await openWindow(lab, page)
+  await skip(600_000)
+  await click('Start: Start a rush of visitors')
+  await page.locator('.xterm-rows', { hasText: /job\.batch\/rush-\d+ created/ }).waitFor()
+  await skip(70_000)
+  await typeCommand(page, 'kubectl get secrets -n shop --as=jane', 'Forbidden')
+  await skip(5_000)
+  await page.setViewportSize({ width: 1500, height: 860 })
+  await go('api-server')
+  await switchSide(page, 'Now').click()
+  for (const view of ['api-server', 'kube-proxy']) {
+    await go(view)
+    await page.waitForTimeout(3 * settleMs)
+    await picture(page, `${view}-now`)
+  }
 }
 
 /** One picture of each component's dashboard, after a command that gives it work. The manual shows two of them. */
@@ -139,6 +158,7 @@ async function objectPictures(lab: LabProcess, page: Page): Promise<void> {
 
 export const referenceScenes: Readonly<Record<string, Scene>> = {
   overview: { play: shop, flags: ['--ephemeral', '--spec', 'example'] },
+  rush: { play: rush, flags: ['--ephemeral', '--spec', 'example'] },
   components: { play: components, flags: ['--ephemeral', '--cloud'] },
   application: { play: application },
   diagnosis: { play: diagnosis },
