@@ -33,7 +33,7 @@ const summary = computed(() =>
   values.value.every((value) => value === null) ? 'not counted yet' : `at most ${text(peak.value)}`,
 )
 const mark = computed(() => {
-  const index = steepestRise(rates.value)
+  const index = steepestRise(rates.value.slice(-values.value.length))
   if (index === undefined) return undefined
   const from = props.view.trendTo - spanMs.value
   const end = from + (index + 1) * trendStepMs

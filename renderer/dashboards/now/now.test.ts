@@ -27,8 +27,9 @@ test('only a rise that stands out is marked', () => {
 
 test('a burst in a short step counts as itself for a minute, and a gap stays a gap', () => {
   const step = (count: number, countedMs = 15_000) => ({ count, sum: 0, countedMs })
-  const trend = [null, step(16, 500), step(1), step(0), step(0), step(0), null]
+  const trend = [null, null, null, null, null, step(16, 500), step(1), step(0), step(0), step(0), null]
   expect(minuteCounts(trend)).toEqual([null, 16, 17, 17, 17, 1, null])
+  expect(minuteCounts(Array(6).fill(step(2)))).toEqual([8, 8])
 })
 
 test('a chart begins in the minute of its first value, and keeps later gaps', () => {

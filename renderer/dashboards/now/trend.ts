@@ -7,16 +7,20 @@ type Value = number | null
 export const ratesOf = (trend: readonly (TrendStep | null)[], field: 'count' | 'sum'): Value[] =>
   trend.map((step) => step && (step[field] * 1_000) / step.countedMs)
 
-/** What was counted in the minute up to each step. Rare work is not scaled up, as it would be in a rate. */
+const perMinute = minuteMs / trendStepMs
+
+/**
+ * What was counted in the minute up to each step. Rare work is not scaled up, as it would be in a rate. The first minute
+ * is left out, because what came before it is not known.
+ */
 export const minuteCounts = (trend: readonly (TrendStep | null)[]): Value[] =>
-  trend.map((step, index) => {
-    const minute = trend.slice(Math.max(0, index + 1 - minuteMs / trendStepMs), index + 1)
+  trend.slice(perMinute).map((step, index) => {
+    const minute = trend.slice(index + 1, index + 1 + perMinute)
     return step && minute.reduce((sum, each) => sum + (each?.count ?? 0), 0)
   })
 
 /** Leaves out whole minutes before the first value, so that a young lab's chart is not mostly a gap. */
 export function sinceFirstCount(values: readonly Value[]): Value[] {
-  const perMinute = minuteMs / trendStepMs
   const first = values.findIndex((value) => value !== null)
   const minutes = first < 0 ? 0 : Math.ceil((values.length - first) / perMinute)
   return values.slice(-Math.max(2, minutes) * perMinute)

@@ -41,7 +41,7 @@ export async function openTimeline(page: Page): Promise<Locator> {
 }
 
 /** Chooses from the menu of the newest entry of Lately that has this text, and closes the list. */
-export async function chooseInLately(page: Page, text: string, item: string): Promise<void> {
+export async function chooseInLately(page: Page, text: string | RegExp, item: string): Promise<void> {
   const list = page.getByRole('region', { name: 'Lately' })
   const opener = page.getByRole('button', { name: 'Lately', exact: true })
   if ((await opener.getAttribute('aria-expanded')) !== 'true') await opener.click()

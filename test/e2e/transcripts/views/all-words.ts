@@ -51,12 +51,15 @@ export function allWords(page: Page, selector: string, ignored: string): Promise
             : element.value || element.placeholder
         if (element.matches('svg.mark:not(.lucide)')) return ` (${element.classList[1]}) `
         const keepsLines = whiteSpace.startsWith('pre')
+        // A word may wrap at a <wbr>, and is still one word.
+        const joiner = '\u2060'
         return [...element.childNodes]
           .map((node) => {
-            if (node instanceof Element) return textOf(node)
+            if (node instanceof Element) return node.matches('wbr') ? joiner : textOf(node)
             return node instanceof Text ? (keepsLines ? node.data : node.data.replace(/\s+/g, ' ')) : ''
           })
           .reduce((text, next) => (/\w$/.test(text) && /^\w/.test(next) ? `${text} ${next}` : text + next), '')
+          .replaceAll(joiner, '')
       }
       function textOf(element: Element): string {
         if (element.matches(skipped)) return ''

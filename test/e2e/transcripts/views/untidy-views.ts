@@ -1,3 +1,4 @@
+import { expect } from 'vitest'
 import { viewDeclarations } from '../../../../preload/contract/views.ts'
 import { showAllNamespaces } from '../../objects/inspector-page.ts'
 import { examples } from './examples.ts'
@@ -144,12 +145,14 @@ export function untidyViews(): void {
             if (isChart) await click('[aria-label="Return to the Overview"]')
           }
           if (/^(web|payments|worker-3)$/.test(name) && /^(deployments|pods|nodes)/.test(resource))
-            for (const tab of (await textsOf(`${inspector} .inspector > .parts > [role=tablist] > *`)).slice(2)) {
-              // Several pods' logs are merged as they arrive.
-              if (tab === 'Logs' && resource !== 'pods') continue
-              await click(`${inspector} [role=tab]`, tab)
-              await reader.read(`${title}, ${tab}`, `${inspector} .inspector > .parts > .body`)
-            }
+            const tabs = await textsOf(`${inspector} .inspector > .parts > .tabs [role=tab]`)
+          expect(tabs).toContain('History')
+          for (const tab of tabs.slice(2)) {
+            // Several pods' logs are merged as they arrive.
+            if (tab === 'Logs' && resource !== 'pods') continue
+            await click(`${inspector} [role=tab]`, tab)
+            await reader.read(`${title}, ${tab}`, `${inspector} .inspector > .parts > .body`)
+          }
           await click(`${inspector} [role=tab]`, 'Overview')
           if (await has('[data-entry=picture]')) {
             await click('[data-entry=picture]')

@@ -1,6 +1,7 @@
 /** Walks through the parts of the window that several labs are read for. */
+import { chooseInLately } from '../../support/frame.ts'
 import type { ViewReader } from './view-reader.ts'
-import { click, dismiss, go, has, textsOf } from './window.ts'
+import { click, dismiss, go, has, page, textsOf } from './window.ts'
 
 const caption = '[data-part=following]'
 
@@ -32,8 +33,7 @@ export async function readPopover(reader: ViewReader, title: string, within: str
 export async function follow(command: RegExp): Promise<void> {
   if (await has(`${caption} .close`)) await click(`${caption} .close`)
   await go('map/cluster')
-  await click(`${caption} .subject`)
-  await click('[role=menuitem]', command)
+  await chooseInLately(page, command, 'Follow')
 }
 
 export async function readStory(reader: ViewReader, command: RegExp): Promise<void> {
