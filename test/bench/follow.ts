@@ -50,7 +50,7 @@ async function measure(lab: DesktopLab): Promise<void> {
     const route = (name: string): string => `#/${view}?follow=Deployment/default/${name}`
     for (let round = 0; round <= repeats; round++) {
       await page.evaluate((hash) => (location.hash = hash), `${route('late')}&tab=identity`)
-      await page.getByRole('tabpanel', { name: 'Identity' }).waitFor()
+      await page.getByRole('group', { name: 'Identity' }).waitFor()
       times.tab.push(await redrawMs(page, { hash: route('late') }))
       times.time.push(await redrawMs(page, { timeline: 35 }))
       await redrawMs(page, { timeline: 100 })

@@ -68,14 +68,15 @@ describe.skipIf(!chromiumPath)('the window', () => {
   })
 
   test.each([
-    ['kube-scheduler flags', 'Configuration'],
-    ['trace a packet', 'One connection'],
-    ['storage volumes', 'Volumes'],
-  ])('the palette finds the tab for "%s"', async (query, name) => {
+    // An expert's tab has a heading, and no place among the main tabs.
+    ['kube-scheduler flags', 'heading', { name: 'Configuration', level: 2 }],
+    ['trace a packet', 'tab', { name: 'One connection', selected: true }],
+    ['storage volumes', 'tab', { name: 'Volumes', selected: true }],
+  ] as const)('the palette finds the tab for "%s"', async (query, role, options) => {
     await page.getByRole('button', { name: 'Command palette' }).click()
     await page.getByRole('combobox', { name: 'Search' }).fill(query)
     await page.keyboard.press('Enter')
-    await page.getByRole('tab', { name, selected: true }).waitFor()
+    await page.getByRole(role, options).waitFor()
     await page.getByRole('button', { name: 'Map', exact: true }).click()
   })
 

@@ -144,14 +144,15 @@ export function untidyViews(): void {
             await reader.read(`${title}: ${question}`, isChart ? '.usage figcaption .hint' : `${inspector} .answer`)
             if (isChart) await click('[aria-label="Return to the Overview"]')
           }
-          if (/^(web|payments|worker-3)$/.test(name) && /^(deployments|pods|nodes)/.test(resource))
+          if (/^(web|payments|worker-3)$/.test(name) && /^(deployments|pods|nodes)/.test(resource)) {
             const tabs = await textsOf(`${inspector} .inspector > .parts > .tabs [role=tab]`)
-          expect(tabs).toContain('History')
-          for (const tab of tabs.slice(2)) {
-            // Several pods' logs are merged as they arrive.
-            if (tab === 'Logs' && resource !== 'pods') continue
-            await click(`${inspector} [role=tab]`, tab)
-            await reader.read(`${title}, ${tab}`, `${inspector} .inspector > .parts > .body`)
+            expect(tabs).toContain('History')
+            for (const tab of tabs.slice(2)) {
+              // Several pods' logs are merged as they arrive.
+              if (tab === 'Logs' && resource !== 'pods') continue
+              await click(`${inspector} [role=tab]`, tab)
+              await reader.read(`${title}, ${tab}`, `${inspector} .inspector > .parts > .body`)
+            }
           }
           await click(`${inspector} [role=tab]`, 'Overview')
           if (await has('[data-entry=picture]')) {
