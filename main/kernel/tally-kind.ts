@@ -55,6 +55,8 @@ export interface TallyView<Label extends string = string> {
   /** For how long each place counted in that time. A place that is missing has a gap, which is not a count of zero. */
   readonly countedMs: Readonly<Partial<Record<string, number>>>
   readonly rows: readonly TallyRow<Label>[]
+  /** How much of the rows' work the trend counts. The newest of it is in no step yet. */
+  readonly trendCount: number
   /** When the trend's last step ends. */
   readonly trendTo: number
   /** Oldest first. A gap is null. */

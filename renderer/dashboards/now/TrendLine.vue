@@ -10,7 +10,7 @@ import { gapsOf, minuteCounts, ratesOf, sinceFirstCount, steepestRise, trendPath
 
 /** Up to ten minutes of a tally's rate, with the story that began as it rose most. It fills its given height. */
 const props = defineProps<{
-  view: Pick<TallyView, 'trend' | 'trendTo'>
+  view: Pick<TallyView, 'trend' | 'trendTo'> & Partial<Pick<TallyView, 'trendCount'>>
   /** With the unit, such as "Requests a second". */
   heading: string
   /** It draws the amounts, and not the count. */
@@ -25,7 +25,11 @@ const rates = computed(() => sinceFirstCount(ratesOf(props.view.trend, props.fie
 const values = computed(() => (props.countsMinutes ? sinceFirstCount(minuteCounts(props.view.trend)) : rates.value))
 const spanMs = computed(() => values.value.length * trendStepMs)
 const text = (rate: number): string => (props.format ?? (props.countsMinutes ? countText : rateText))(rate)
-const peak = computed(() => Math.max(0, ...values.value.map((value) => value ?? 0)))
+/** The picture's own count is newer than the last step, and may be the highest. */
+const peak = computed(() => {
+  const count = props.field ? 0 : (props.view.trendCount ?? 0)
+  return Math.max(props.countsMinutes ? count : (count * 1_000) / minuteMs, ...values.value.map((value) => value ?? 0))
+})
 const top = computed(() => scaleTop(values.value))
 const gaps = computed(() => gapsOf(values.value))
 /** It gives no present figure, because its last step is older than the picture's counts and would contradict them. */

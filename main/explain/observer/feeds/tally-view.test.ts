@@ -33,8 +33,12 @@ test('the minute, the trend and the totals agree with a list of what was counted
       counted.push({ at: kernel.now(), count: 1, sum: amount, ...labels })
     }
     const between = (from, to) => counted.filter(({ at }) => at >= from && at < to)
-    const { from, to, rows, trend, trendTo } = view({ at: kernel.now() - backMs, trendOf: { client: ['x'] } })
+    const { from, to, rows, trend, trendCount, trendTo } = view({
+      at: kernel.now() - backMs,
+      trendOf: { client: ['x'] },
+    })
     expect([sum(rows), sum(rows, 'sum')]).toEqual([sum(between(from, to)), sum(between(from, to), 'sum')])
+    expect(trendCount).toBe(sum(between(from, to).filter(({ client }) => client === 'x')))
     trend.forEach((step, index) => {
       const end = trendTo - (trend.length - 1 - index) * 15_000
       if (step) expect(step.count).toBe(sum(between(end - 15_000, end).filter(({ client }) => client === 'x')))

@@ -1,9 +1,14 @@
 import type { Kernel } from '../../../kernel/kernel.ts'
 import type { Series, TallyHistory } from '../../../kernel/tally-history.ts'
 import { folded, foldedValue, keyOf, minuteMs, trendMs, trendStepMs } from '../../../kernel/tally-kind.ts'
-import type { TallyKind, TallyQuery, TallyRow, TallyView } from '../../../kernel/tally-kind.ts'
+import type { Labels, TallyKind, TallyQuery, TallyRow, TallyView } from '../../../kernel/tally-kind.ts'
 
 export const rowsMax = 1_500
+
+type Wanted = NonNullable<TallyQuery['trendOf']>
+
+const unmetLabels = (labels: Labels, wanted: Wanted): string[] =>
+  Object.keys(wanted).filter((name) => wanted[name]?.includes(labels[name]!) === false)
 
 /** The last minute of one kind of work, and its trend. */
 export function tallyView(kernel: Kernel, { kind, place, at = Infinity, trendOf = {} }: TallyQuery): TallyView {
@@ -19,6 +24,7 @@ export function tallyView(kernel: Kernel, { kind, place, at = Infinity, trendOf 
     to,
     countedMs: Object.fromEntries(counting.map((each) => [each.place, each.countedMs(from, to)])),
     rows: rows.length > rowsMax ? withSmallestFolded(rows, counting[0]!.kind) : rows,
+    trendCount: rows.reduce((sum, row) => sum + (unmetLabels(row.labels, trendOf).length > 0 ? 0 : row.count), 0),
     trendTo,
     trend: trend(histories, trendOf, trendTo - trendMs),
   }
@@ -50,20 +56,15 @@ function withSmallestFolded(rows: TallyRow[], kind: TallyKind): TallyRow[] {
   return [...sorted.slice(0, rowsMax), ...rest.values()]
 }
 
-function trend(
-  histories: TallyHistory[],
-  wanted: NonNullable<TallyQuery['trendOf']>,
-  from: number,
-): TallyView['trend'] {
+function trend(histories: TallyHistory[], wanted: Wanted, from: number): TallyView['trend'] {
   const steps = Array.from({ length: trendMs / trendStepMs }, (_, index) => {
     const start = from + index * trendStepMs
     const countedMs = Math.max(0, ...histories.map((each) => each.countedMs(start, start + trendStepMs)))
     return { count: 0, sum: 0, countedMs }
   })
-  const conditions = Object.entries(wanted)
   for (const { labels, buckets } of histories.flatMap((each) => each.series())) {
-    const unmet = conditions.filter(([name, values]) => values && !values.includes(labels[name]!))
-    if (unmet.some(([name]) => labels[name] !== foldedValue)) continue
+    const unmet = unmetLabels(labels, wanted)
+    if (unmet.some((name) => labels[name] !== foldedValue)) continue
     for (const { at, count, sum } of buckets) {
       const step = steps[Math.floor((at - from) / trendStepMs)]
       if (!step) continue
