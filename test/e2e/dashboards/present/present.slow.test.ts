@@ -57,7 +57,11 @@ async function judged(component: ComponentName): Promise<string[]> {
   if (!isAll) return found
   await app.page.getByLabel('Instance').selectOption('worker-1')
   await settled(app.page)
-  return [...found, ...(await judged(component))]
+  const onOneNode = await judged(component)
+  // The node dashboards share a chosen node, which would keep the next one from opening on its work.
+  await app.page.getByLabel('Instance').selectOption('all')
+  await settled(app.page)
+  return [...found, ...onOneNode]
 }
 
 async function frameFaults(component: ComponentName, line): Promise<string[]> {
