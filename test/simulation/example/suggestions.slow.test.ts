@@ -82,7 +82,9 @@ const checks: Record<string, (suggestion: (typeof suggestions)[number]) => Promi
     const { outcome, chapters } = storyOf(lab, rush)
     expect(outcome.sentence).toMatch(/^[^.]*controlplane/)
     expect(chapters.filter(({ failed }) => failed)).toEqual([])
-    const scaling = lab.cluster.observer.history.commands.list().find(({ title }) => title.startsWith('Autoscaling'))!
+    const scaling = lab.cluster.observer.history.commands
+      .list()
+      .find(({ happenings = [] }) => happenings.some(({ type }) => type === 'scaled'))!
     expect(storyOf(lab, { type: 'command', id: scaling.id }).outcome.title).not.toContain('works')
     expect(await shop.replicas('storefront')).toBeGreaterThan(2)
     await ok('sleep 260')
