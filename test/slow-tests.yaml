@@ -314,6 +314,7 @@ renderer/shell/help: e2e/window/help e2e/desktop/tutorial
 renderer/shell/labs: >
   e2e/stored-labs/{labs,recently-deleted,recovery} e2e/desktop/{destroying-buttons,untrusted-ports}
   e2e/site/recently-deleted
+renderer/shell/lately: e2e/window/{story,follow,typed-credentials} e2e/branches/branches
 renderer/shell/menu: e2e/desktop/every-command
 renderer/shell/remote: e2e/real-clusters/real-cluster e2e/window/every-mode
 renderer/shell/settings: e2e/terminal/downloads e2e/objects/addons e2e/desktop/{assistant,destroying-buttons}
