@@ -26,6 +26,7 @@ import * as work from '../../main/explain/story/work/work.ts'
 import * as chart from '../../main/explain/usage/usage-chart.ts'
 import * as host from '../../main/kernel/host.node.ts'
 import * as journal from '../../main/kernel/journal.ts'
+import * as tallies from '../../main/kernel/tally-history.ts'
 import * as wasm from '../../main/kernel/wasm-memory.ts'
 import * as downloads from '../../main/lab/downloads/limits.ts'
 import * as attempts from '../../main/lab/lessons/attempts/saved-attempts.ts'
@@ -246,6 +247,9 @@ as a warning.
 
 The dashboards start empty when the lab restarts. Charts cover the last ${time(sampler.periodMs * sampler.samplesMax)}, and are sampled only while a window
 is open. Some details, such as a controller's queue, are shown only for the present.
+
+The counts of **Now** are kept for ${time(tallies.retentionMs)}. For each kind of work, a component or node keeps up to ${count(tallies.seriesMax)} counts
+with names, such as a pod's or a client's. Further work is still counted, but without its names.
 
 A dashboard's arrows step through the first ${count(work.stepsMax)} items of a component's work. Its menu lists the first ${count(work.itemsMax)} items of each sort,
 and counts the rest.
