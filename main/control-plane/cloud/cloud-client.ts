@@ -1,6 +1,7 @@
 import { cloudCalls } from '../../../preload/contract/topics/cloud.ts'
 import type { HttpTransport } from '../../kernel/http.ts'
 import type { Process } from '../../kernel/machine.ts'
+import { observedTransport } from '../../kernel/observed-transport.ts'
 import {
   CloudError,
   type CloudOperation,
@@ -41,23 +42,11 @@ const operations: Readonly<Record<string, Readonly<Record<string, CloudOperation
 /** Makes a transport to the cloud count the calls of a process. */
 export function countingCalls({ kernel, machine, scope }: Process, transport: HttpTransport): HttpTransport {
   const tally = kernel.tallies.open(cloudCalls, machine.name, scope)
-  return {
-    request(request, options) {
-      const [, , collection = '', name = ''] = request.path.split('/')
-      const operation = operations[collection]![request.method]!
-      const count = (code: string): void => {
-        if (!scope.closed) tally.add({ operation, code, name })
-      }
-      const pending = transport.request(request, options)
-      // The caller gets the same promise, so that counting does not change when it continues.
-      pending.then(
-        ({ status }) => count(String(status)),
-        () => count(''),
-      )
-      return pending
-    },
-    stream: (request, options) => transport.stream(request, options),
-  }
+  return observedTransport(transport, ({ method, path }, response) => {
+    if (scope.closed) return
+    const [, , collection = '', name = ''] = path.split('/')
+    tally.add({ operation: operations[collection]![method]!, code: String(response?.status ?? ''), name })
+  })
 }
 
 /** `agent` is sent as the User-Agent header. */

@@ -1,4 +1,5 @@
 import { foldedValue, minuteMs, type Amount, type TallyRow, type TallyView } from '../../../preload/contract/tally.ts'
+import { groupBy } from '../../../main/explain/objects/group-by.ts'
 import { counted } from '../../../main/text/number.ts'
 import { tense } from '../picture/tense.ts'
 
@@ -19,11 +20,10 @@ export function groupsOf<Label extends string>(
   rows: readonly TallyRow<Label>[],
   keyOf: (row: TallyRow<Label>) => string | undefined,
 ): Group<Label>[] {
-  const byKey = new Map<string, TallyRow<Label>[]>()
-  for (const row of rows) {
+  const byKey = groupBy(rows, (row) => {
     const key = keyOf(row)
-    if (key !== undefined) (byKey.get(key) ?? byKey.set(key, []).get(key)!).push(row)
-  }
+    return key === undefined ? [] : [key]
+  })
   return [...byKey]
     .map(([key, members]) => groupOf(members, key))
     .sort((a, b) => b.count - a.count || a.key.localeCompare(b.key))

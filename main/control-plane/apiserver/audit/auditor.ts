@@ -10,7 +10,7 @@ import type { Process } from '../../../kernel/machine.ts'
 import type { User } from '../authn/user.ts'
 import type { AuthorizationResult } from '../authz/attributes.ts'
 import { contentTypeOf, readProtobuf } from '../negotiation/request-body.ts'
-import type { RequestInfo } from '../request-info/request-info.ts'
+import type { RequestInfo } from '../../../api/machinery/request-info/request-info.ts'
 import { configFor, reaches } from './policy.ts'
 import type { AuditConfig, Policy, Stage } from './policy.ts'
 

@@ -3,7 +3,7 @@ import { DecodeError } from '../../../api/machinery/codec/json.ts'
 import { parseYaml } from '../../../api/machinery/codec/yaml.ts'
 import { isObject } from '../../../api/machinery/json-value.ts'
 import type { User } from '../authn/user.ts'
-import type { RequestInfo } from '../request-info/request-info.ts'
+import type { RequestInfo } from '../../../api/machinery/request-info/request-info.ts'
 
 const levels = ['None', 'Metadata', 'Request', 'RequestResponse'] as const
 export type Level = (typeof levels)[number]

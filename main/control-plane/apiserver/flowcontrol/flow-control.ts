@@ -15,7 +15,7 @@ import type { LevelLimits } from './seats.ts'
 import { dealHand, flowHash } from './shuffle-shard.ts'
 import { estimateWork } from './work-estimate.ts'
 import type { ResourceStats } from './work-estimate.ts'
-import type { RequestInfo } from '../request-info/request-info.ts'
+import type { RequestInfo } from '../../../api/machinery/request-info/request-info.ts'
 
 /** The runtime state of a priority level. */
 export interface Level {

@@ -4,7 +4,7 @@ import type { KubeObject } from '../../../api/machinery/object.ts'
 import type { Process } from '../../../kernel/machine.ts'
 import type { Resources } from '../registry/resources.ts'
 import type { WatchCache } from '../storage/watch-cache.ts'
-import type { RequestInfo } from '../request-info/request-info.ts'
+import type { RequestInfo } from '../../../api/machinery/request-info/request-info.ts'
 import type { FlowControl } from './flow-control.ts'
 import type { ResourceStats } from './work-estimate.ts'
 

@@ -7,7 +7,7 @@ import type {
 } from '../../../api/generated/types.ts'
 import { serviceAccountName, serviceAccountPrefix } from '../authn/user.ts'
 import type { User } from '../authn/user.ts'
-import type { RequestInfo } from '../request-info/request-info.ts'
+import type { RequestInfo } from '../../../api/machinery/request-info/request-info.ts'
 
 /** The request attributes that FlowSchemas match against (upstream's RequestDigest). */
 export interface RequestDigest {

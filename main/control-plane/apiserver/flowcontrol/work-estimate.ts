@@ -1,5 +1,5 @@
 /** Estimates how many seats a request needs. */
-import type { RequestInfo } from '../request-info/request-info.ts'
+import type { RequestInfo } from '../../../api/machinery/request-info/request-info.ts'
 import type { WorkEstimate } from './queue-set.ts'
 
 /** Statistics about the requested resource's objects. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { Admission, admissionForbidden } from '../admission/admission.ts'
 import { podKind } from '../../../api/kinds/core/pod/pod.ts'
-import { requestInfoOf } from '../request-info/request-info.ts'
+import { requestInfoOf } from '../../../api/machinery/request-info/request-info.ts'
 import { connecting } from './connect.ts'
 import type { ApiRequest } from './request.ts'
 

@@ -3,7 +3,7 @@ import type { KubeObject } from '../../../api/machinery/object.ts'
 import type { AdmissionAttributes } from '../admission/admission.ts'
 import type { Parts } from '../dependencies.ts'
 import type { ServedResource } from '../registry/resources.ts'
-import type { Query } from '../request-info/query.ts'
+import type { Query } from '../../../api/machinery/request-info/query.ts'
 import type { ApiRequest } from './request.ts'
 
 type Handler = (request: ApiRequest, resource: ServedResource) => void | Promise<void>

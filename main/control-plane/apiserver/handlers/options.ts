@@ -10,9 +10,9 @@ import { badRequest, invalid } from '../../../api/machinery/status-error.ts'
 import { dryRunErrors } from '../registry/delete-options.ts'
 import { fieldManagerBytesMax, fieldManagerErrors, isPrintable } from '../registry/metadata-validation.ts'
 import type { View } from '../registry/view.ts'
-import type { RequestInfo } from '../request-info/request-info.ts'
-import { QueryProblem } from '../request-info/query.ts'
-import type { Query } from '../request-info/query.ts'
+import type { RequestInfo } from '../../../api/machinery/request-info/request-info.ts'
+import { QueryProblem } from '../../../api/machinery/request-info/query.ts'
+import type { Query } from '../../../api/machinery/request-info/query.ts'
 
 export type FieldValidation = 'Ignore' | 'Warn' | 'Strict'
 

@@ -1,7 +1,7 @@
 import type { HttpResponse, ServerExchange } from '../../../kernel/http.ts'
 import type { Span } from '../../../kernel/trace.ts'
 import type { RequestContext } from '../pipeline/request-context.ts'
-import type { RequestInfo } from '../request-info/request-info.ts'
+import type { RequestInfo } from '../../../api/machinery/request-info/request-info.ts'
 
 /** An authenticated and authorized request, as handlers receive it. */
 export interface ApiRequest {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { Query } from '../request-info/query.ts'
+import { Query } from '../../../api/machinery/request-info/query.ts'
 import { negotiateOutput } from './output.ts'
 
 const negotiate = (accept: string, query = '', headers: Record<string, string> = {}) =>

@@ -1,5 +1,5 @@
 import { notAcceptable } from '../../../api/machinery/status-error.ts'
-import type { Query } from '../request-info/query.ts'
+import type { Query } from '../../../api/machinery/request-info/query.ts'
 import { clauseAccepts, parseAccept } from './accept.ts'
 
 /** A response encoding. `reference` passes the object without serializing it. */

@@ -1,5 +1,5 @@
 import type { SpanEvent } from '../../../kernel/trace.ts'
-import type { RequestInfo } from '../request-info/request-info.ts'
+import type { RequestInfo } from '../../../api/machinery/request-info/request-info.ts'
 import type { RequestRecord } from './request-record.ts'
 
 /** A span event for a failed request of kubectl, Helm or the window. The error still has its typed causes, which a Status lacks. */

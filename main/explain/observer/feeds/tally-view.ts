@@ -2,6 +2,7 @@ import type { Kernel } from '../../../kernel/kernel.ts'
 import type { Series, TallyHistory } from '../../../kernel/tally-history.ts'
 import { folded, foldedValue, keyOf, minuteMs, trendMs, trendStepMs } from '../../../kernel/tally-kind.ts'
 import type { Labels, TallyKind, TallyQuery, TallyRow, TallyView } from '../../../kernel/tally-kind.ts'
+import { trendEnd, trendSteps } from './trend-steps.ts'
 
 export const rowsMax = 1_500
 
@@ -18,7 +19,7 @@ export function tallyView(kernel: Kernel, { kind, place, at = Infinity, trendOf 
   const from = to - minuteMs
   const counting = histories.filter((each) => each.countedMs(from, to) > 0)
   const rows = counting.flatMap((history) => history.series().flatMap((each) => rowOf(history.place, each, from, to)))
-  const trendTo = to - (to % trendStepMs)
+  const trendTo = trendEnd(to)
   return {
     from,
     to,
@@ -26,7 +27,7 @@ export function tallyView(kernel: Kernel, { kind, place, at = Infinity, trendOf 
     rows: rows.length > rowsMax ? withSmallestFolded(rows, counting[0]!.kind) : rows,
     trendCount: rows.reduce((sum, row) => sum + (unmetLabels(row.labels, trendOf).length > 0 ? 0 : row.count), 0),
     trendTo,
-    trend: trend(histories, trendOf, trendTo - trendMs),
+    trend: trend(histories, trendOf, trendTo),
   }
 }
 
@@ -56,10 +57,10 @@ function withSmallestFolded(rows: TallyRow[], kind: TallyKind): TallyRow[] {
   return [...sorted.slice(0, rowsMax), ...rest.values()]
 }
 
-function trend(histories: TallyHistory[], wanted: Wanted, from: number): TallyView['trend'] {
-  const steps = Array.from({ length: trendMs / trendStepMs }, (_, index) => {
-    const start = from + index * trendStepMs
-    const countedMs = Math.max(0, ...histories.map((each) => each.countedMs(start, start + trendStepMs)))
+function trend(histories: TallyHistory[], wanted: Wanted, trendTo: number): TallyView['trend'] {
+  const from = trendTo - trendMs
+  const steps = trendSteps(trendTo, (start, end) => {
+    const countedMs = Math.max(0, ...histories.map((each) => each.countedMs(start, end)))
     return { count: 0, sum: 0, countedMs }
   })
   for (const { labels, buckets } of histories.flatMap((each) => each.series())) {

@@ -1,9 +1,10 @@
 import type { ContainerUse, NodeUse, UseView } from '../../../../preload/contract/topics/node-work.ts'
 import type { Machine } from '../../../kernel/machine.ts'
-import { trendMs, trendStepMs } from '../../../kernel/tally-kind.ts'
+import { trendStepMs } from '../../../kernel/tally-kind.ts'
 import { systemCpuMillis, systemMemoryBytes } from '../../../node/machine-usage.ts'
 import { podKeyOf } from '../../../node/runtime/runtime-view.ts'
 import { knownRuntimeState, type RuntimeState } from '../../../node/runtime/state.ts'
+import { trendEnd, trendSteps } from './trend-steps.ts'
 
 /** What the containers of some machines use now, and their CPU of the last minutes. */
 export function useView(machines: readonly Machine[], now: number): UseView {
@@ -11,9 +12,8 @@ export function useView(machines: readonly Machine[], now: number): UseView {
     const state = knownRuntimeState(machine)
     return state ? { name: machine.name, state } : []
   })
-  const trendTo = now - (now % trendStepMs)
-  const trend = Array.from({ length: trendMs / trendStepMs }, (_, index) => {
-    const end = trendTo - trendMs + (index + 1) * trendStepMs
+  const trendTo = trendEnd(now)
+  const trend = trendSteps(trendTo, (_, end) => {
     const totals = known.flatMap(({ state }) => state.cpu.totalBefore(end) ?? [])
     const millicores = totals.reduce((sum, each) => sum + each, 0)
     return totals.length > 0

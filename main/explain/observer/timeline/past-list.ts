@@ -5,7 +5,7 @@ import { matchesFields, parseFieldSelector } from '../../../api/machinery/fields
 import { matchesSelector, parseSelector } from '../../../api/machinery/labels.ts'
 import { tableFor } from '../../../control-plane/apiserver/negotiation/table.ts'
 import { View } from '../../../control-plane/apiserver/registry/view.ts'
-import { requestInfoOf } from '../../../control-plane/apiserver/request-info/request-info.ts'
+import { requestInfoOf } from '../../../api/machinery/request-info/request-info.ts'
 import type { KubeObject } from '../../../api/machinery/object.ts'
 import { decoded, type ObjectHistory } from './object-history.ts'
 

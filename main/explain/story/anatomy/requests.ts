@@ -1,5 +1,5 @@
 import type { CommandAnatomy, SentRequest } from '../../../../preload/contract/anatomy.ts'
-import { requestInfoOf, type RequestInfo } from '../../../control-plane/apiserver/request-info/request-info.ts'
+import { requestInfoOf, type RequestInfo } from '../../../api/machinery/request-info/request-info.ts'
 import { attribute } from '../read/attribute.ts'
 import { plainCause } from '../../observer/history/request-facts.ts'
 import { codeOf, isDiscovery, existenceChecks, type UserRequest } from '../read/user-requests.ts'

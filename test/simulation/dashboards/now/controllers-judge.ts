@@ -1,5 +1,5 @@
 import type { ReconcileRecord } from '../../../../main/api/client/reconcile-record.ts'
-import { requestInfoOf } from '../../../../main/control-plane/apiserver/request-info/request-info.ts'
+import { requestInfoOf } from '../../../../main/api/machinery/request-info/request-info.ts'
 import { controllerReconciles, controllerWrites } from '../../../../preload/contract/topics/controllers.ts'
 import {
   idleLoops,

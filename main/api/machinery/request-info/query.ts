@@ -1,5 +1,5 @@
 /** A request's query, parsed like Go's url.Values and the API's conversions of them. */
-import { quote } from '../../../api/machinery/go-text.ts'
+import { quote } from '../go-text.ts'
 
 export class Query {
   readonly text: string

@@ -1,6 +1,6 @@
 /** A request's attributes, parsed from its method and path like upstream's RequestInfo. */
-import { exactFieldMatch, parseFieldSelector } from '../../../api/machinery/fields.ts'
-import { percentDecoded } from '../../../api/machinery/percent-encoding.ts'
+import { exactFieldMatch, parseFieldSelector } from '../fields.ts'
+import { percentDecoded } from '../percent-encoding.ts'
 import { Query } from './query.ts'
 
 export interface RequestInfo {
