@@ -1,3 +1,4 @@
+import { RetryingSearch } from '../../kernel/network/retrying-search.ts'
 import { asciiTime } from './http-text.ts'
 import { aliasIn, askWithTries, candidates, readResolvConf } from './name-lookup.ts'
 import { dataOf, reverseOf } from './nslookup.ts'
@@ -67,7 +68,7 @@ export const dig: Program = async (context) => {
   const startedAt = context.clock.now()
   let asked = (name ?? '.').replace(/\.$/, '')
   let reply
-  const search = { name: name ?? '.', candidates: shown.search ? candidates(name ?? '.', conf) : [asked] }
+  const search = new RetryingSearch(name ?? '.', shown.search ? candidates(name ?? '.', conf) : [asked], context.scope)
   for (const candidate of search.candidates) {
     asked = candidate
     reply = await askWithTries(context, server, { name: candidate, type: asking }, tries, waitMs, search)

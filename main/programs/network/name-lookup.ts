@@ -1,5 +1,6 @@
 import { nameKind } from '../../api/machinery/internet.ts'
 import { parseIp } from '../../api/machinery/ip.ts'
+import { RetryingSearch } from '../../kernel/network/retrying-search.ts'
 import type { DnsReply, NameSearch, ProcessContext } from '../../node/runtime/processes/program.ts'
 import { numericHost } from './numeric-host.ts'
 
@@ -107,34 +108,38 @@ export async function goLookUp(context: ProcessContext, name: string, asksIpv6 =
   const all = candidates(name, conf)
   // musl skips the search list for a name with at least `ndots` dots.
   const names = musl && all[0] === asTyped ? [asTyped] : all
-  const search = { name, candidates: names }
+  const search = new RetryingSearch(name, names, context.scope)
   let searching = true
   let alias: string | undefined
-  for (const candidate of names) {
-    if (!searching && candidate !== asTyped) continue
-    const asking = askServers(context, conf, candidate, 'A', search)
-    // The answer would change nothing, so the query is sent only while a capture can show it.
-    if (asksIpv6 && context.stack.network.taps.size > 0 && conf.servers[0])
-      context.resolver?.send?.(context.stack, conf.servers[0], { name: candidate, type: 'AAAA' })
-    const reply = await asking
-    if (typeof reply === 'string') {
-      reason = 'try-again'
-      if (musl || (reply === 'refused' && candidate !== asTyped)) break
-      // glibc abandons the search list, but still tries the name without a suffix.
-      if (candidate !== asTyped) searching = false
-      continue
+  try {
+    for (const candidate of names) {
+      if (!searching && candidate !== asTyped) continue
+      const asking = askServers(context, conf, candidate, 'A', search)
+      // The answer would change nothing, so the query is sent only while a capture can show it.
+      if (asksIpv6 && context.stack.network.taps.size > 0 && conf.servers[0])
+        context.resolver?.send?.(context.stack, conf.servers[0], { name: candidate, type: 'AAAA' })
+      const reply = await asking
+      if (typeof reply === 'string') {
+        reason = 'try-again'
+        if (musl || (reply === 'refused' && candidate !== asTyped)) break
+        // glibc abandons the search list, but still tries the name without a suffix.
+        if (candidate !== asTyped) searching = false
+        continue
+      }
+      const addresses = addressesIn(reply)
+      if (addresses.length > 0) return { found: true, name: candidate, addresses }
+      alias ??= aliasIn(reply)
+      if (candidate === name.replace(/\.$/, '')) upstream = 'upstream' in reply
+      if (isFailure(reply)) reason = 'try-again'
+      if (reply.status === 'REFUSED' && candidate !== asTyped) searching = false
+      // The name may exist with only IPv6 addresses, so query AAAA too.
+      if (reply.status !== 'NOERROR' || !hasIpv6(context)) continue
+      const others = await ask(context, conf, candidate, 'AAAA', search)
+      if (others && addressesIn(others).length > 0)
+        return { found: true, name: candidate, addresses: addressesIn(others) }
     }
-    const addresses = addressesIn(reply)
-    if (addresses.length > 0) return { found: true, name: candidate, addresses }
-    alias ??= aliasIn(reply)
-    if (candidate === name.replace(/\.$/, '')) upstream = 'upstream' in reply
-    if (isFailure(reply)) reason = 'try-again'
-    if (reply.status === 'REFUSED' && candidate !== asTyped) searching = false
-    // The name may exist with only IPv6 addresses, so query AAAA too.
-    if (reply.status !== 'NOERROR' || !hasIpv6(context)) continue
-    const others = await ask(context, conf, candidate, 'AAAA', search)
-    if (others && addressesIn(others).length > 0)
-      return { found: true, name: candidate, addresses: addressesIn(others) }
+  } finally {
+    search.end()
   }
   context.causes?.unresolved(name)
   return { found: false, reason, upstream, ...(alias === undefined ? {} : { alias }) }

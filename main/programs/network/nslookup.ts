@@ -1,3 +1,4 @@
+import { RetryingSearch } from '../../kernel/network/retrying-search.ts'
 import { parseIp } from '../../api/machinery/ip.ts'
 import { reverseName } from '../../api/machinery/reverse-name.ts'
 import type { ToolSettings } from '../../node/runtime/images/image-tree.ts'
@@ -35,7 +36,7 @@ export const nslookup: Program = async (context) => {
   const busybox = context.files.find('/bin/busybox') !== undefined && context.which('dig') === undefined
   let asked = server === undefined ? (conf.servers[0] ?? '127.0.0.1') : (numericHost(server) ?? server)
   if (!isAddress(asked)) {
-    const reply = await ask(context, conf, asked, 'A')
+    const reply = await ask(context, conf, asked, 'A', new RetryingSearch(asked, [asked], context.scope))
     const address = reply?.answers.find((record) => record.type === 'A')?.data
     if (address === undefined) {
       await context.stderr.write(
@@ -60,7 +61,7 @@ export const nslookup: Program = async (context) => {
   let heard = false
   let alias: string | undefined
   const failures: string[] = []
-  const search = { name, candidates: names }
+  const search = new RetryingSearch(name, names, context.scope)
   for (const each of names) {
     const question = { name: each, type: reverse ? 'PTR' : type }
     // Neither BusyBox nor BIND's tools use the timeout in resolv.conf.
@@ -151,7 +152,7 @@ export const host: Program = async (context: ProcessContext) => {
   }
   const conf = readResolvConf(context)
   const reverse = isAddress(name)
-  const search = { name, candidates: reverse ? [reverseOf(name)] : candidates(name, conf) }
+  const search = new RetryingSearch(name, reverse ? [reverseOf(name)] : candidates(name, conf), context.scope)
   for (const each of search.candidates) {
     const asked = server ?? conf.servers[0] ?? '127.0.0.1'
     const reply = await askWithTries(

@@ -23,7 +23,7 @@ export type LookupResult = 'answered' | 'left the lab' | 'miss' | (typeof lookup
 
 /**
  * Lookups as their clients saw them, so those count too that no CoreDNS received. `name` is as the program gave it, and
- * `found` is the name of its search list that had an answer.
+ * `found` is the name of its search list that had an answer. A lookup whose retry gets an answer has not failed.
  */
 export const dnsLookups = tallyKind({ id: 'dns-lookups', labels: ['result'], names: ['client', 'name', 'found'] })
 export type LookupLabel = LabelOf<typeof dnsLookups>

@@ -2,6 +2,7 @@ import { isInternetAddress, routerAddress } from '../../../api/machinery/interne
 import type { CallOrigin } from '../../../kernel/network/call-watcher.ts'
 import type { Connection } from '../../../kernel/network/connection.ts'
 import type { FlowObserver } from '../../../kernel/network/flow.ts'
+import { RetryingSearch } from '../../../kernel/network/retrying-search.ts'
 import type { NetworkStack } from '../../../kernel/network/stack.ts'
 import { isLabelQuery, lookupLogOf, observeAttempt, type DnsSearch } from './lookup-log.ts'
 import { reportLookup, reportLostLookup } from './report-lookup.ts'
@@ -129,7 +130,7 @@ export function candidateNames(name: string, config: ResolverConfig): string[] {
  */
 export async function resolve(stack: NetworkStack, config: ResolverConfig, name: string): Promise<readonly string[]> {
   let failure: unknown = new Error(`lookup ${name}: no such host`)
-  const search = { name, candidates: candidateNames(name, config) }
+  const search = new RetryingSearch(name, candidateNames(name, config))
   for (const candidate of search.candidates) {
     let answered = false
     for (const server of config.servers) {
@@ -145,8 +146,11 @@ export async function resolve(stack: NetworkStack, config: ResolverConfig, name:
         failure = error
       }
     }
-    if (!answered) throw failure
+    if (answered) continue
+    search.end()
+    throw failure
   }
+  search.end()
   return []
 }
 

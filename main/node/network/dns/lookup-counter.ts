@@ -1,6 +1,7 @@
 import { dnsLookups, type LookupResult } from '../../../../preload/contract/topics/network-tallies.ts'
 import { nameKind } from '../../../api/machinery/internet.ts'
 import type { Kernel } from '../../../kernel/kernel.ts'
+import { RetryingSearch } from '../../../kernel/network/retrying-search.ts'
 import type { NetworkStack } from '../../../kernel/network/stack.ts'
 import { Scope } from '../../../kernel/scope.ts'
 import type { TallyOf } from '../../../kernel/tally.ts'
@@ -13,7 +14,13 @@ interface Progress {
   isCounted: boolean
 }
 
-/** Counts each lookup once, by the first reply that decides it, and the misses of its search list apart from it. */
+/** After these, a client may ask again, or ask another server. */
+const retriedResults: ReadonlySet<LookupResult> = new Set(['no reply', 'SERVFAIL', 'REFUSED'])
+
+/**
+ * Counts each lookup once, by what its client got in the end, and the misses of its search list apart from it. If a retry
+ * gets no further, the first failure counts.
+ */
 export class LookupCounter {
   readonly #tally: TallyOf<typeof dnsLookups>
   readonly #progress = new WeakMap<DnsSearch, Progress>()
@@ -27,14 +34,20 @@ export class LookupCounter {
   replied(client: NetworkStack, { name, type }: DnsQuestion, search: DnsSearch, reply: DnsReply | undefined): void {
     // Many names have no IPv6 address, so only an answer to that question means something.
     if (type === 'AAAA' && !reply?.answers.length) return
-    let progress = this.#progress.get(search)
-    if (!progress) this.#progress.set(search, (progress = { missed: new Map(), isCounted: false }))
+    const progress = this.#progress.get(search) ?? { missed: new Map(), isCounted: false }
+    this.#progress.set(search, progress)
     const result = resultOf(name, search, reply, progress)
-    if (result !== 'miss') {
-      if (progress.isCounted) return
-      progress.isCounted = true
+    const spanId = client.network.kernel.trace.current
+    const count = (): void => {
+      if (result !== 'miss') {
+        if (progress.isCounted) return
+        progress.isCounted = true
+      }
+      const found = result === 'answered' ? name : ''
+      this.#tally.add({ result, client: client.name, name: search.name, found }, 0, spanId)
     }
-    this.#tally.add({ result, client: client.name, name: search.name, found: result === 'answered' ? name : '' })
+    if (retriedResults.has(result) && search instanceof RetryingSearch) search.whenOver(count)
+    else count()
   }
 }
 

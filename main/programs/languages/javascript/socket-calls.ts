@@ -1,3 +1,4 @@
+import { RetryingSearch } from '../../../kernel/network/retrying-search.ts'
 import { parseIp } from '../../../api/machinery/ip.ts'
 import { DialError, type Endpoint } from '../../../kernel/network/connection.ts'
 import type { ProcessContext } from '../../../node/runtime/processes/program.ts'
@@ -67,14 +68,18 @@ export function socketCalls(context: ProcessContext) {
         const conf = readResolvConf(context)
         let code = 'ENOTFOUND'
         const names = type === 'A' || type === 'AAAA' ? candidates(name, conf) : [name.replace(/\.$/, '')]
-        const search = { name, candidates: names }
-        for (const candidate of names) {
-          const reply = await ask(context, conf, candidate, type, search)
-          const records = reply?.answers.filter((record) => record.type === type).map(({ data }) => data) ?? []
-          if (records.length > 0) return answer.last(null, records)
-          if (reply?.status === 'NXDOMAIN') continue
-          code = !reply ? 'ETIMEOUT' : reply.status === 'NOERROR' ? 'ENODATA' : `E${reply.status}`
-          if (code !== 'ENODATA') break
+        const search = new RetryingSearch(name, names, context.scope)
+        try {
+          for (const candidate of names) {
+            const reply = await ask(context, conf, candidate, type, search)
+            const records = reply?.answers.filter((record) => record.type === type).map(({ data }) => data) ?? []
+            if (records.length > 0) return answer.last(null, records)
+            if (reply?.status === 'NXDOMAIN') continue
+            code = !reply ? 'ETIMEOUT' : reply.status === 'NOERROR' ? 'ENODATA' : `E${reply.status}`
+            if (code !== 'ENODATA') break
+          }
+        } finally {
+          search.end()
         }
         notePublicName(context, name)
         const syscall = `query${type[0]}${type.slice(1).toLowerCase()}`

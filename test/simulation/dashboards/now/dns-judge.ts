@@ -1,5 +1,6 @@
 import { onTestFinished } from 'vitest'
 import { routerAddress } from '../../../../main/api/machinery/internet.ts'
+import { RetryingSearch } from '../../../../main/kernel/network/retrying-search.ts'
 import { dnsResolver } from '../../../../main/node/network/dns/client.ts'
 import type { DnsFrame, DnsQuestion, DnsReply } from '../../../../main/node/network/dns/message.ts'
 import { dnsLookups, dnsQueries } from '../../../../preload/contract/topics/network-tallies.ts'
@@ -21,22 +22,25 @@ interface Search {
   readonly name: string
   readonly candidates: readonly string[]
   readonly replies: { readonly at: number; readonly name: string; readonly reply: DnsReply | undefined }[]
+  /** When the program stopped asking. One that never retries has stopped from the start. */
+  stoppedAt: number
 }
 
 const isEmpty = (reply: DnsReply | undefined) => reply?.answers.length === 0 && /NXDOMAIN|NOERROR/.test(reply.status)
 
-/** A search ends with an answer or an error, or when each of its names has had an empty reply. */
-function read({ client, name, candidates, replies }: Search) {
+/** A search ends with an answer, or when each of its names has had an empty reply. An error counts once the program gives up. */
+function read({ client, name, candidates, replies, stoppedAt }: Search) {
+  const error = replies.find(({ reply }) => !isEmpty(reply) && !reply?.answers.length)
+  const gaveUpAt = Math.max(error?.at ?? Infinity, stoppedAt)
   const isExhausted = (index: number) =>
-    candidates.every((each) => replies.slice(0, index + 1).some((other) => other.name === each))
-  const end = replies.find(({ reply }, index) => !isEmpty(reply) || isExhausted(index))
+    candidates.every((each) => replies.slice(0, index + 1).some((other) => other.name === each && isEmpty(other.reply)))
+  const end = replies.find(({ at, reply }, index) => at <= gaveUpAt && (reply?.answers.length || isExhausted(index)))
   const isFound = Boolean(end?.reply?.answers.length)
-  const lookup = end && {
-    at: end.at,
-    client,
-    name: (isFound ? end.name : name).replace('.svc.cluster.local', ''),
-    isFailed: !isFound,
-  }
+  const at = end?.at ?? gaveUpAt
+  const lookup =
+    at === Infinity
+      ? undefined
+      : { at, client, name: (isFound ? end.name : name).replace('.svc.cluster.local', ''), isFailed: !isFound }
   return { lookup, misses: replies.filter((each) => each !== end && isEmpty(each.reply)) }
 }
 
@@ -56,8 +60,14 @@ export const judge: NowJudge = {
       if (stack.network !== network || server === routerAddress || question.type !== 'A') return asking
       const { name } = question
       const key = search ?? question
-      if (!searches.has(key))
-        searches.set(key, { name, candidates: [name], ...search, client: stack.name, replies: [] })
+      if (!searches.has(key)) {
+        const own: Search = { name, candidates: [name], ...search, client: stack.name, replies: [], stoppedAt: 0 }
+        searches.set(key, own)
+        if (search instanceof RetryingSearch) {
+          own.stoppedAt = Infinity
+          search.whenOver(() => (own.stoppedAt = kernel.now()))
+        }
+      }
       const note = (reply?: DnsReply) => searches.get(key).replies.push({ at: kernel.now(), name, reply })
       asking.then(note, () => note())
       return asking
