@@ -2,7 +2,8 @@ import { tallyKind, type LabelOf, type TallyView } from '../tally.ts'
 
 /**
  * What a kubelet did for its pods. `action` is `probe`, `pull`, `start` or `restart`, and a restart is also a start if
- * it succeeds. `type` is that of the probe or the container. `subject` is a container's name, or an image.
+ * it succeeds. `type` is that of the probe or the container, or a pulled image's class of size. `subject` is a container's
+ * name, or an image. A pull's amount is its seconds.
  */
 export const kubeletWork = tallyKind({
   id: 'kubelet-work',

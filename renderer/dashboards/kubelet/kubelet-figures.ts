@@ -45,7 +45,7 @@ export function actionText({ count, failed }: ActionCount, noun?: string): strin
 export function describeWork(row: TallyRow<KubeletLabel>): string {
   const { action, type, result, subject } = row.labels
   const outcome = result === 'failed' ? 'failed' : action === 'probe' ? 'passed' : ''
-  const deed = capitalized([type, action, outcome].filter(Boolean).join(' '))
+  const deed = capitalized([action !== 'pull' && type, action, outcome].filter(Boolean).join(' '))
   return `${deed}: ${placeText(row, subject)}`
 }
 

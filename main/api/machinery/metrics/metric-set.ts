@@ -1,7 +1,7 @@
 import { compareBytes } from '../go-text.ts'
 import { memoize } from '../memoize.ts'
 import { Buckets } from './buckets.ts'
-import type { Labels, MetricsPage, MetricType } from './page.ts'
+import type { Histogram, Labels, MetricsPage, MetricType } from './page.ts'
 
 export type Stability = 'STABLE' | 'BETA' | 'ALPHA' | ''
 
@@ -19,7 +19,7 @@ export interface HistogramFamily {
   observe(value: number, labels?: Labels): void
 }
 
-export type Sample = readonly [labels: Labels, value: number]
+export type Sample<V = number> = readonly [labels: Labels, value: V]
 
 /** A registry for one subsystem's metrics. As in Prometheus clients, a family without samples is not exported. */
 export class MetricSet {
@@ -45,6 +45,11 @@ export class MetricSet {
   /** A counter whose values are kept elsewhere. `read` is called on each scrape. */
   count(name: string, stability: Stability, help: string, read: () => Iterable<Sample>): void {
     this.#families.push(new CollectedFamily(name, 'counter', stability, help, read))
+  }
+
+  /** A histogram whose values are kept elsewhere. `read` is called on each scrape. */
+  distribution(name: string, stability: Stability, help: string, read: () => Iterable<Sample<Histogram>>): void {
+    this.#families.push(new CollectedFamily(name, 'histogram', stability, help, read))
   }
 
   histogram(
@@ -75,7 +80,7 @@ export function tally<T>(items: Iterable<T>, labelsOf: (item: T) => Labels | und
 const noLabels: Labels = {}
 
 // Classes rather than closures, and maps only once used: every kubelet of a large lab has dozens of families.
-abstract class Family<V> implements MetricFamily {
+abstract class Family<V extends number | Histogram> implements MetricFamily {
   readonly name: string
   readonly #type: MetricType
   readonly #stability: Stability
@@ -95,8 +100,8 @@ abstract class Family<V> implements MetricFamily {
     if (samples.length === 0) return
     page.family(this.name, this.#type, this.#stability, this.#help)
     for (const [labels, value] of samples) {
-      if (value instanceof Buckets) page.histogram(this.name, labels, value)
-      else page.sample(this.name, labels, value as number)
+      if (typeof value === 'number') page.sample(this.name, labels, value)
+      else page.histogram(this.name, labels, value)
     }
   }
 }
@@ -140,15 +145,15 @@ class BucketsFamily extends Family<Buckets> implements HistogramFamily {
   }
 }
 
-class CollectedFamily extends Family<number> {
-  readonly #read: () => Iterable<Sample>
+class CollectedFamily<V extends number | Histogram> extends Family<V> {
+  readonly #read: () => Iterable<Sample<V>>
 
-  constructor(name: string, type: MetricType, stability: Stability, help: string, read: () => Iterable<Sample>) {
+  constructor(name: string, type: MetricType, stability: Stability, help: string, read: () => Iterable<Sample<V>>) {
     super(name, type, stability, help)
     this.#read = read
   }
 
-  protected samples(): Sample[] {
+  protected samples(): Sample<V>[] {
     return [...this.#read()].map(([labels, value]) => [sorted(labels), value])
   }
 }

@@ -4,13 +4,14 @@ import { compareBytes } from '../../../api/machinery/go-text.ts'
 import { MetricSet, type Counter, type HistogramFamily } from '../../../api/machinery/metrics/metric-set.ts'
 import { keyOf } from '../../../api/machinery/object.ts'
 import type { Process } from '../../../kernel/machine.ts'
-import type { Tally } from '../../../kernel/tally.ts'
+import type { TallyOf, Total } from '../../../kernel/tally.ts'
 
 const defaultBounds = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10]
 const podStartBounds = [
   0.5, 1, 2, 3, 4, 5, 6, 8, 10, 20, 30, 45, 60, 120, 180, 240, 300, 360, 480, 600, 900, 1200, 1800, 2700, 3600,
 ]
 const pullBounds = [1, 5, 10, 20, 30, 60, 120, 180, 240, 300, 360, 480, 600, 900, 1200, 1800, 2700, 3600]
+const workWithPullTimes = { ...kubeletWork, bounds: pullBounds }
 /** Exponential buckets: from 5 ms, with a factor of 2.5. */
 const operationBounds = Array.from({ length: 14 }, (_, index) => 0.005 * 2.5 ** index)
 
@@ -39,11 +40,10 @@ export type ContainerType = 'container' | 'init_container' | 'ephemeral_containe
  */
 export class KubeletMetrics {
   readonly set = new MetricSet()
-  readonly #work: Tally<'action' | 'type' | 'result', 'pod' | 'subject'>
+  readonly #work: TallyOf<typeof kubeletWork>
   readonly #operations: Counter
   readonly #operationErrors: Counter
   readonly #operationDurations: HistogramFamily
-  readonly #pulls: HistogramFamily
   readonly #failedContainers: Counter
   readonly #endedContainers: Counter
   readonly #startedPods: Counter
@@ -55,7 +55,7 @@ export class KubeletMetrics {
 
   constructor({ kernel, machine, scope }: Process) {
     const { set } = this
-    this.#work = kernel.tallies.open(kubeletWork, machine.name, scope)
+    this.#work = kernel.tallies.open(workWithPullTimes, machine.name, scope)
     this.#operations = set.counter('kubelet_runtime_operations_total', 'ALPHA', 'CRI calls')
     this.#operationErrors = set.counter('kubelet_runtime_operations_errors_total', 'ALPHA', 'CRI calls that failed')
     this.#operationDurations = set.histogram(
@@ -64,12 +64,14 @@ export class KubeletMetrics {
       'Seconds per CRI call',
       operationBounds,
     )
-    this.#pulls = set.histogram('kubelet_image_pull_duration_seconds', 'ALPHA', 'Seconds per image pull', pullBounds)
+    set.distribution('kubelet_image_pull_duration_seconds', 'ALPHA', 'Seconds per image pull', () =>
+      this.#successes('pull').map(({ labels, buckets, sum, count }) => [
+        { image_size_in_bytes: labels.type },
+        { bounds: pullBounds, counts: buckets, sum, count },
+      ]),
+    )
     set.count('kubelet_started_containers_total', 'ALPHA', 'Container starts', () =>
-      [...this.#work.totals()]
-        .filter(({ labels }) => labels.action === 'start')
-        .map(({ labels, count }) => [{ container_type: labels.type }, count] as const)
-        .sort(([a], [b]) => compareBytes(a.container_type, b.container_type)),
+      this.#successes('start').map(({ labels, count }) => [{ container_type: labels.type }, count]),
     )
     this.#failedContainers = set.counter(
       'kubelet_started_containers_errors_total',
@@ -112,10 +114,8 @@ export class KubeletMetrics {
   }
 
   imagePulled(pod: Pod, image: string, sizeBytes: number, tookMs: number, spanId: number): void {
-    this.#count('pull', pod, image, '', true, spanId)
-    this.#pulls.observe(tookMs / 1000, {
-      image_size_in_bytes: sizes.find(([above]) => sizeBytes > above)?.[1] ?? 'N/A',
-    })
+    const size = sizes.find(([above]) => sizeBytes > above)?.[1] ?? 'N/A'
+    this.#count('pull', pod, image, size, true, spanId, tookMs / 1000)
   }
 
   podSandboxStarted(): void {
@@ -161,7 +161,22 @@ export class KubeletMetrics {
     this.#requests.add({ long_running: String(longRunning), method, path, server_type: 'readwrite' })
   }
 
-  #count(action: string, pod: Pod, subject: string, type: string, hasSucceeded = true, spanId?: number): void {
-    this.#work.add({ action, type, result: hasSucceeded ? 'ok' : 'failed', pod: keyOf(pod), subject }, 0, spanId)
+  #count(
+    action: string,
+    pod: Pod,
+    subject: string,
+    type: string,
+    hasSucceeded = true,
+    spanId?: number,
+    seconds = 0,
+  ): void {
+    this.#work.add({ action, type, result: hasSucceeded ? 'ok' : 'failed', pod: keyOf(pod), subject }, seconds, spanId)
+  }
+
+  /** Returns the totals of an action's successes, sorted by type. */
+  #successes(action: string): Total<'type'>[] {
+    return [...this.#work.totals()]
+      .filter(({ labels }) => labels.action === action && labels.result === 'ok')
+      .sort((a, b) => compareBytes(a.labels.type, b.labels.type))
   }
 }

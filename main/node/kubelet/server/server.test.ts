@@ -209,6 +209,28 @@ describe('read-only endpoints', () => {
     })
   })
 
+  test('times the pulls that succeed', async () => {
+    const client = await bench()
+    const pulls = async (sample: string): Promise<number> => {
+      const lines = (await client.get('/metrics')).text.split('\n')
+      const own = lines.filter(
+        (line) => line.startsWith('kubelet_image_pull_duration_seconds') && line.includes(sample),
+      )
+      return own.reduce((sum, line) => sum + Number(line.split(' ')[1]), 0)
+    }
+    const read = async (): Promise<number[]> => [
+      await pulls('_count'),
+      await pulls('le="5"'),
+      await pulls('le="10"'),
+      await pulls('_sum'),
+    ]
+    const before = await read()
+    client.b.runtime.programs.set('slow', { pullMs: 7_000 })
+    client.b.pod('slow', { containers: [{ name: 'main', image: 'slow:1' }] })
+    await client.b.run(12_000)
+    expect((await read()).map((value, index) => Math.round(value - before[index]!))).toEqual([1, 0, 1, 7])
+  })
+
   test('counts each terminated container once', async () => {
     const client = await bench()
     client.b.runtime.programs.set('crash', { endsAfterMs: 100, exitCode: 139 })
