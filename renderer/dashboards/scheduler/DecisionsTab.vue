@@ -1,24 +1,32 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import type { Decision, QueuesView } from '../../../preload/contract/topics/scheduler.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import type { DataColumn } from '../../shared/design/data-table.ts'
 import DataTable from '../../shared/design/DataTable.vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import Panel from '../../shared/design/Panel.vue'
+import { countText } from '../../../main/text/number.ts'
 import { clockText } from '../../../main/text/time.ts'
+import type { Repeated } from '../now/repeats.ts'
 import DecisionDetail from './DecisionDetail.vue'
 import QueueList from './QueueList.vue'
-import { outcomeMark } from './scheduler-views.ts'
+import { decisionLines, lineKeyOf, outcomeMark } from './scheduler-views.ts'
 
-defineProps<{ decisions: readonly Decision[]; chosen: Decision | undefined; queues: QueuesView | undefined }>()
+const props = defineProps<{
+  decisions: readonly Decision[]
+  chosen: Decision | undefined
+  queues: QueuesView | undefined
+}>()
 const navigation = useNavigation()
+const lines = computed(() => decisionLines(props.decisions))
 
 const lists = [
   { key: 'active', title: 'Active', hint: 'Ready to schedule' },
   { key: 'backoff', title: 'Backoff', hint: 'Waiting to retry' },
   { key: 'unschedulable', title: 'Unschedulable', hint: 'Waiting for a cluster change' },
 ] as const
-const columns: readonly DataColumn<Decision>[] = [
+const columns: readonly DataColumn<Repeated<Decision>>[] = [
   { title: 'Time', text: (row) => clockText(row.time), tone: () => 'quiet' },
   { title: 'Pod', text: (row) => row.pod, mark: (row) => outcomeMark(row.outcome), grows: true },
   { title: 'Node', text: (row) => row.node || '–' },
@@ -29,6 +37,13 @@ const columns: readonly DataColumn<Decision>[] = [
     align: 'right',
     hint: 'Feasible nodes / total nodes',
   },
+  {
+    title: 'Count',
+    hint: 'How often the log has this result for the pod. The row shows the newest.',
+    text: (row) => countText(row.times),
+    sort: (row) => row.times,
+    align: 'right',
+  },
 ]
 </script>
 
@@ -38,9 +53,9 @@ const columns: readonly DataColumn<Decision>[] = [
       <DataTable
         label="Decisions"
         :columns="columns"
-        :rows="decisions"
-        :row-key="(row) => String(row.id)"
-        :chosen="chosen && String(chosen.id)"
+        :rows="lines"
+        :row-key="(row) => row.likeness"
+        :chosen="chosen && lineKeyOf(chosen)"
         @choose="(row) => navigation.adjust({ path: [String(row.id)] })"
       >
         <template #empty><EmptyState title="No scheduling attempts yet">Create a pod to see one.</EmptyState></template>

@@ -1,6 +1,16 @@
 import type { Decision, FilterVerdict, NodeExplanation } from '../../../preload/contract/topics/scheduler.ts'
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
 import { choiceReason } from '../../../main/api/machinery/decision-reason.ts'
+import { withRepeats, type Repeated } from '../now/repeats.ts'
+
+/** Attempts are alike if the same pod had the same outcome, for the same reason. */
+const factsOf = ({ uid, outcome, node, message }: Decision): unknown[] => [uid, outcome, node, message]
+
+/** Counts the repeats in a log whose newest decision is first. */
+export const decisionLines = (log: readonly Decision[]): Repeated<Decision>[] => withRepeats(log, factsOf)
+
+/** Returns the key of the line that counts a decision. */
+export const lineKeyOf = (decision: Decision): string => decisionLines([decision])[0]!.likeness
 
 export function outcomeMark(outcome: Decision['outcome']): HealthMark {
   return { bound: 'running', binding: 'pending', waiting: 'pending', unschedulable: 'failed', error: 'failed' }[

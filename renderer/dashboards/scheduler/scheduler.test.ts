@@ -3,6 +3,7 @@ import type { Decision, FilterVerdict } from '../../../preload/contract/topics/s
 import { eventually, show, withLab } from '../../testing/mount.ts'
 import DecisionDetail from './DecisionDetail.vue'
 import { nodeRows, scoreBar, scoreSegments } from './node-rows.ts'
+import { decisionLines, lineKeyOf } from './scheduler-views.ts'
 
 afterEach(() => (document.body.innerHTML = ''))
 
@@ -118,4 +119,19 @@ it('calls a node reserved only for the control plane’s taint', () => {
   expect(titleFor([controlPlane])).toBe('Reserved for the control plane')
   expect(titleFor([controlPlane, 'node.kubernetes.io/unreachable:NoExecute'])).toMatch(/^Unreachable/)
   expect(titleFor(['team=ml:NoSchedule'])).toBe('Has the taint team=ml:NoSchedule')
+})
+
+it('counts the attempts of a pod that had the same result, and shows the newest', () => {
+  const attempt = (id: number, fields: Partial<Decision> = {}): Decision => ({ ...decision, id, uid: 'p', ...fields })
+  const log = [
+    attempt(6, { outcome: 'bound', node: 'worker-1', message: '' }),
+    attempt(5),
+    attempt(4, { uid: 'an earlier pod of that name' }),
+    attempt(3),
+    attempt(2, { message: '0/1 nodes are available' }),
+    attempt(1),
+  ]
+  const lines = decisionLines(log)
+  expect(lines.map(({ id, times }) => `${id} ×${times}`)).toEqual(['6 ×1', '5 ×3', '4 ×1', '2 ×1'])
+  expect(lineKeyOf(attempt(1))).toBe(lines[1]!.likeness)
 })
