@@ -17,6 +17,8 @@ export interface CommandSummary extends CommandName {
   readonly origin: 'command' | 'fault' | 'cluster'
   /** With secret values masked. Absent for a client outside the lab, of which only the requests are known. */
   readonly argv?: readonly string[]
+  /** Its words as they were typed, with quotes and variables. Absent if `argv` reads the same, or if it may have a secret. */
+  readonly typed?: string
   /** The terminal line that ran it. */
   readonly line?: string
   /** The same for the commands of one line. */

@@ -11,6 +11,7 @@ import type {
 } from '../../../preload/contract/history.ts'
 import type { ComponentWork } from '../../../preload/contract/work.ts'
 import { mayHoldWork } from './work/deeds.ts'
+import { wordsText } from './share/command-text.ts'
 import { workOf } from './work/work.ts'
 import { tellStory } from '../story/story.ts'
 import type { History } from '../observer/history/history.ts'
@@ -45,16 +46,23 @@ export function maskFor({ history, secrets }: MaskedHistory, subject: Subject | 
 }
 
 /** The window only compares `line` with the terminal's rows. */
-const maskedCommand = (
-  { argv, title, invocation, happenings, ...others }: CommandSummary,
+function maskedCommand(
+  { argv, typed, title, invocation, happenings, ...others }: CommandSummary,
   masked: TextMask,
-): CommandSummary => ({
-  ...others,
-  title: masked(title),
-  invocation: invocation && maskedData(invocation, masked),
-  ...(happenings && { happenings: happenings.map((each) => ({ ...each, title: masked(each.title) })) }),
-  ...(argv && { argv: maskedArguments(argv).map(masked) }),
-})
+): CommandSummary {
+  const words = argv && maskedArguments(argv).map(masked)
+  // Quotes can split a secret so that no mask finds it in the typed text. So that text needs words without any.
+  const isPlain = words?.every((word, index) => word === argv?.[index])
+  const showsTyped = typed && words && isPlain && typed !== wordsText(words) && masked(typed) === typed
+  return {
+    ...others,
+    title: masked(title),
+    invocation: invocation && maskedData(invocation, masked),
+    ...(happenings && { happenings: happenings.map((each) => ({ ...each, title: masked(each.title) })) }),
+    ...(words && { argv: words }),
+    ...(showsTyped && { typed }),
+  }
+}
 
 /** Masking is slow, so `isWanted` chooses first. */
 export function shownCommands(

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { Ellipsis, Orbit, SquareTerminal, Zap } from '@lucide/vue'
 import { computed } from 'vue'
+import { commandText } from '../../../main/explain/story/share/command-text.ts'
 import { countText } from '../../../main/text/number.ts'
 import { clockText } from '../../../main/text/time.ts'
 import ActionMenu from '../../shared/design/ActionMenu.vue'
@@ -26,12 +27,17 @@ const facts = computed(() => {
     by === 'command' && story?.failed && 'failed',
   ].filter((fact) => typeof fact === 'string')
 })
+/** A command that is shown as typed has its variables' values here. */
+const tooltip = computed(() => {
+  const { text, story } = props.entry
+  return story?.typed === text ? `${text}\nRan as: ${commandText(story)}` : text
+})
 const isMuted = computed(() => props.entry.story && isRead(props.entry.story))
 </script>
 
 <template>
   <li :class="entry.by" :data-entry="entry.key">
-    <button class="open" :tabindex="isTabStop ? 0 : -1" :title="entry.text" @click="$emit('open')">
+    <button class="open" :tabindex="isTabStop ? 0 : -1" :title="tooltip" @click="$emit('open')">
       <component :is="icons[entry.by]" :size="15" :stroke-width="1.75" aria-hidden="true" />
       <span class="text" :class="{ fact: entry.by === 'command', second: isMuted }">{{ entry.text }}</span>
       <span class="facts second">

@@ -35,6 +35,16 @@ test('counts repeated reads, and keeps each change', () => {
   ])
 })
 
+test('shows a command as typed, and the commands of a loop by their values', () => {
+  const run = (name: string, time: number, lineId: string): CommandSummary =>
+    story(name, time, { argv: ['kubectl', 'run', name], typed: 'kubectl run p$i', lineId })
+  expect(entriesOf([run('p3', 3, 'p2'), run('p2', 2, 'p2'), run('p1', 1, 'p1')], []).map(({ text }) => text)).toEqual([
+    'kubectl run p3',
+    'kubectl run p2',
+    'kubectl run p$i',
+  ])
+})
+
 test('of the cluster’s stories without a happening, lists only a call’s', () => {
   const stories = [story('probe', 2, { origin: 'cluster' }), story('call', 1, { origin: 'cluster', hasCalls: true })]
   expect(entriesOf(stories, [])).toMatchObject([{ text: 'call' }])

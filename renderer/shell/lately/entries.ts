@@ -1,3 +1,4 @@
+import { groupBy } from '../../../main/explain/objects/group-by.ts'
 import { commandText } from '../../../main/explain/story/share/command-text.ts'
 import type { CommandSummary, Happening } from '../../../preload/contract/history.ts'
 import type { TimelineMark } from '../../../preload/contract/time.ts'
@@ -20,7 +21,13 @@ export interface Entry {
 export const isRead = ({ origin, notable, wrote, hasCalls }: CommandSummary): boolean =>
   origin === 'command' && !notable && !wrote && !hasCalls
 
-function entriesOfStory(story: CommandSummary): Entry[] {
+/** Finds the commands that a loop made of the same typed words. Only their values tell them apart. */
+function loopedCommands(stories: readonly CommandSummary[]): Set<CommandSummary> {
+  const alike = groupBy(stories, ({ lineId, typed }) => (typed ? [`${lineId} ${typed}`] : []))
+  return new Set([...alike.values()].filter((group) => group.length > 1).flat())
+}
+
+function entriesOfStory(story: CommandSummary, isLooped: boolean): Entry[] {
   const { id, origin, startedAt, machine, happenings = [] } = story
   const happened = happenings.map((happening): Entry => {
     const { title, workload, time, firstAt, count } = happening
@@ -28,8 +35,9 @@ function entriesOfStory(story: CommandSummary): Entry[] {
   })
   // The cluster's story is listed by its happenings. It has none if a probe failed, and nothing came of that.
   if (origin === 'cluster' && !story.hasCalls) return happened.reverse()
-  const text = commandText(story)
-  const key = isRead(story) ? `read ${machine} ${text}` : id
+  const words = commandText(story)
+  const text = isLooped ? words : (story.typed ?? words)
+  const key = isRead(story) ? `read ${machine} ${words}` : id
   return [...happened.reverse(), { key, by: origin, text, time: startedAt, firstAt: startedAt, count: 1, story }]
 }
 
@@ -44,7 +52,11 @@ const entryOfMark = ({ text, time }: TimelineMark): Entry => ({
 
 /** Lists what happened, newest first, with repeats counted. `stories` is newest first too. */
 export function entriesOf(stories: readonly CommandSummary[], marks: readonly TimelineMark[]): Entry[] {
-  const all = [...stories.flatMap(entriesOfStory), ...marks.filter(({ hasNoStory }) => hasNoStory).map(entryOfMark)]
+  const looped = loopedCommands(stories)
+  const all = [
+    ...stories.flatMap((story) => entriesOfStory(story, looped.has(story))),
+    ...marks.filter(({ hasNoStory }) => hasNoStory).map(entryOfMark),
+  ]
   const byKey = new Map<string, Entry>()
   for (const entry of all.sort((a, b) => b.time - a.time)) {
     const later = byKey.get(entry.key)

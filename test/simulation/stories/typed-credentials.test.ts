@@ -55,7 +55,7 @@ const leaksIn = (shown: unknown): string[] => plantedCommands.flatMap(({ token }
 
 test('stories have the tokens only on request, and offer no command with a mask', () => {
   const stories = commands().map(({ id }) => storyOf(id))
-  expect(leaksIn([stories, commands().map(({ title, argv }) => [title, argv])])).toEqual([])
+  expect(leaksIn([stories, commands().map(({ title, argv, typed }) => [title, argv, typed])])).toEqual([])
   const steps = stories.flatMap(({ chapters }) => chapters.flatMap((chapter) => chapter.steps))
   expect(steps.map(({ leads }) => leads?.command).join()).not.toContain(mask)
   const revealed = commands().map(({ id }) => storyOf(id, true))
@@ -115,4 +115,15 @@ test('a hint withholds a correction that has a credential', async () => {
   const line = `kubectl exce box -- curl -u jane:${plantedCommands[0]!.token} web`
   const { hint } = await lab.settle(hintedTerminal(lab.cluster)(line))
   expect(hint).toMatchObject({ hasSecrets: true, correction: line.replace('exce', 'exec') })
+})
+
+test('a command is shown as typed only while it has no secret', async () => {
+  await assistant.type('kubectl create configmap "c-$RANDOM"')
+  expect(commands()[0]).toMatchObject({ typed: 'kubectl create configmap "c-$RANDOM"' })
+  const line = `kubectl annotate pod web note=Zq81'xk'"Tw55Lm"`
+  await assistant.type(line)
+  expect(commands()[0]).toMatchObject({ typed: line })
+  await assistant.type('kubectl create secret generic later --from-literal=pin=Zq81xkTw55Lm')
+  expect(commands()[1]!.argv).toContain(`note=${mask}`)
+  expect(commands()[1]!.typed).toBeUndefined()
 })

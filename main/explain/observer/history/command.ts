@@ -71,6 +71,8 @@ export class Command {
   lineId: string | undefined
   /** A cluster tool's words and line, shortened. */
   start: Pick<ProgramRun, 'argv' | 'line'> | undefined
+  /** Its words with their quotes and variables. See `typedText`. */
+  typed: string | undefined
   /** The span of its running process. */
   running: Span | undefined
   exitCode: number | undefined
@@ -137,9 +139,9 @@ export class Command {
   }
 
   summary(): CommandSummary {
-    const { id, origin, title, start, machine, startedAt, exitCode, failed, changed, notable, rootIds } = this
+    const { id, origin, title, start, typed, machine, startedAt, exitCode, failed, changed, notable, rootIds } = this
     const { argv, line } = start ?? {}
-    const typed = { argv, line: line?.text, lineId: this.lineId }
+    const words = { argv, ...(typed && { typed }), line: line?.text, lineId: this.lineId }
     const outcome = {
       exitCode,
       endedAt: exitCode === undefined ? undefined : this.endedAt,
@@ -153,7 +155,7 @@ export class Command {
       ...(this.happenings.length > 0 && { happenings: this.happenings }),
       components: [...this.components],
     }
-    return { id, origin, title, invocation: this.invocation, machine, startedAt, rootIds, ...typed, ...outcome }
+    return { id, origin, title, invocation: this.invocation, machine, startedAt, rootIds, ...words, ...outcome }
   }
 }
 

@@ -8,6 +8,7 @@ import type { ProgramRun, UserCommand } from '../../../node/runtime/processes/us
 import { isTestedIn } from '../../../programs/shell/syntax/tested-commands.ts'
 import { Command, discoveryPath, nameOf, textMax } from './command.ts'
 import { withOccurrence, type HappeningOccurrence } from './happenings.ts'
+import { typedText } from './typed-text.ts'
 import { CallPaths } from './call-paths.ts'
 import type { CallTrace } from '../../../kernel/network/call-trace.ts'
 
@@ -135,6 +136,7 @@ export class Stories {
       const subcommands = argv.slice(1, 2).filter((word) => /^[a-z][a-z-]*$/.test(word))
       command.name = { program: tool.span.name, subcommands }
       command.start = { argv, line: line && { text: shortText(line.text, textMax) } }
+      command.typed = line && typedText(line.text, argv)
       command.lineId = line && ([...ofLine.values()][0] ?? command).id
       if (line && ofLine.size < othersMax) this.#byLine.set(line, ofLine.set(words, command))
     }

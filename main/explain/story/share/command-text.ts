@@ -4,5 +4,5 @@ import { quoteWord } from '../../../text/quote.ts'
 export const wordsText = (words: readonly string[]): string =>
   words.map((word) => (/^[\w./•-][\w./:=,@+{}*•-]*$/.test(word) ? word : quoteWord(word, 'posix'))).join(' ')
 
-/** The command as the user typed it, without its secret values. */
+/** The words that the command got, without its secret values. */
 export const commandText = ({ argv, title }: CommandSummary): string => (argv ? wordsText(argv) : title)
