@@ -1,89 +1,35 @@
 <script setup lang="ts">
-import { computed, shallowRef, useTemplateRef, watch } from 'vue'
-import { keyOf } from '../../../main/api/machinery/object.ts'
-import { isSystem } from '../../../main/explain/objects/workloads.ts'
-import { counted, countText } from '../../../main/text/number.ts'
+import { computed, useTemplateRef } from 'vue'
+import { counted } from '../../../main/text/number.ts'
 import { targetId } from '../../../preload/contract/debugger.ts'
-import type { TallyView } from '../../../preload/contract/tally.ts'
-import { ruleConnections, type ConnectionLabel } from '../../../preload/contract/topics/network-tallies.ts'
-import type { NodeRulesView } from '../../../preload/contract/topics/node-network.ts'
-import { useCore } from '../../shared/api/collection.ts'
-import { isAvailable } from '../../shared/bridge/availability.ts'
-import { vDraws } from '../../shared/design/v-draws.ts'
 import { useComponents } from '../../shared/stores/components.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import CallerList from '../node/CallerList.vue'
 import { coreReference, type Story } from '../node/story.ts'
 import StoryCard from '../node/StoryCard.vue'
-import { callersOf, callerWires, fittingLines, periodHeading, periodOf, pitchFor, rowsOf } from '../node/traffic.ts'
-import TrafficTile from '../node/TrafficTile.vue'
+import { callersOf, callerWires, fittingLines, periodHeading, periodOf, pitchFor } from '../node/traffic.ts'
 import CountBars from '../now/CountBars.vue'
-import CountButton from '../now/CountButton.vue'
-import { flowWidth, groupOf, isGap } from '../now/counts.ts'
-import { useSteadyOrder } from '../now/steady-order.ts'
+import { flowWidth, isGap } from '../now/counts.ts'
 import TrendLine from '../now/TrendLine.vue'
-import { useTally } from '../now/use-tally.ts'
 import { usePlayback } from '../picture/use-playback.ts'
 import { fitting, useSize } from '../picture/use-size.ts'
 import type { Wire } from '../picture/wire.ts'
-import OtherRules from './OtherRules.vue'
-import PickMark from './PickMark.vue'
-import {
-  describeConnection,
-  endpointCounts,
-  failureWord,
-  isFailing,
-  nodeCounts,
-  ruleLines,
-  trafficText,
-} from './proxy-figures.ts'
+import { describeConnection, endpointCounts, isFailing, nodeCounts, trafficText } from './proxy-figures.ts'
 import type { RuleLine } from './proxy-figures.ts'
-import type { Scene } from './proxy-scene.ts'
-import { addressOf, keyOfRule, standingStory } from './proxy-story.ts'
+import { standingStory } from './proxy-story.ts'
 import RuleName from './RuleName.vue'
+import RulePicks from './RulePicks.vue'
+import RuleTiles from './RuleTiles.vue'
 import ServedPods from './ServedPods.vue'
+import { useRuleLines, type RuleSource } from './use-rule-lines.ts'
 
 /** The rules as they stand, with the last minute's connections through them. */
-const props = defineProps<{
-  view: NodeRulesView
-  isViewPartial: boolean
-  scene: Scene
-  machine: string
-  /** The counts are of all nodes. */
-  isAll: boolean
-  /** The user chose the scene's rule. */
-  isChosen: boolean
-}>()
+const props = defineProps<RuleSource & { isViewPartial: boolean }>()
 const emit = defineEmits<{ choose: [key: string] }>()
 const navigation = useNavigation()
 const components = useComponents()
 const size = useSize(useTemplateRef('drawing'))
-const trendRule = shallowRef('')
-const latest = useTally(ruleConnections, () => ({
-  place: props.isAll ? undefined : props.machine,
-  trendOf: { rule: [trendRule.value] },
-}))
-// The counts choose the trend's rule, so they must stay while that trend loads.
-const tally = computed<TallyView<ConnectionLabel> | undefined>((before) =>
-  isAvailable('observe.tally') ? (latest.value ?? before) : undefined,
-)
-const isCounted = computed(() => tally.value !== undefined && !isGap(tally.value))
-
-const services = useCore('services')
-const addons = computed(() => services.items.value.filter(isSystem).map(keyOf))
-const lines = useSteadyOrder(() => ruleLines(props.view.rules, tally.value?.rows ?? [], addons.value))
-const chosen = computed(() => {
-  const usual = lines.value.find(({ key }) => key === (props.scene.rule && keyOfRule(props.scene.rule)))
-  if (props.isChosen) return usual
-  const own = lines.value.filter((line) => line.rule && !line.isSystem)
-  return own.find(({ count }) => count > 0) ?? own.find((line) => line === usual) ?? own[0] ?? usual
-})
-watch(chosen, (line) => (trendRule.value = line?.key ?? ''), { immediate: true })
-/** The system's rules are folded away, unless they fail or are all that there is. */
-const listed = computed(() => {
-  const hasOwn = lines.value.some((line) => !line.isSystem)
-  return lines.value.filter((line) => !hasOwn || !line.isSystem || line === chosen.value || isFailing(line))
-})
+const { tally, isCounted, lines, chosen, listed } = useRuleLines(props)
 
 const hasFoot = computed(() => size.height >= 230)
 const hasTrend = computed(() => size.height >= 230 && tally.value !== undefined && chosen.value !== undefined)
@@ -92,8 +38,6 @@ const room = computed(() => size.height - 36)
 const ruleRoom = computed(() => room.value - 24 - (hasFoot.value ? 28 : 0))
 const shown = computed(() => fittingLines(listed.value, fitting(ruleRoom.value, 30), chosen.value))
 const pitch = computed(() => pitchFor(ruleRoom.value, shown.value.length))
-const hidden = computed(() => lines.value.filter((line) => !shown.value.includes(line)))
-const rest = computed(() => groupOf(hidden.value.flatMap(rowsOf)))
 const callers = computed(() => callersOf(listed.value))
 
 const podRoom = computed(() => room.value - (hasTrend.value ? 124 : 0))
@@ -134,13 +78,6 @@ const wires = computed((): Wire[] => {
   ]
 })
 
-function noteOf(line: RuleLine | undefined): string | undefined {
-  if (!line) return undefined
-  if (!line.rule) return props.isViewPartial || props.view.total > props.view.rules.length ? undefined : 'removed'
-  if (line.rule.endpointCount > 0) return undefined
-  return line.rule.localOnly ? 'no local pod' : 'no ready pod'
-}
-
 function choose(line: RuleLine): void {
   if (line === chosen.value && props.isChosen) navigation.selectObject(coreReference('Service', line.name))
   else emit('choose', line.key)
@@ -179,59 +116,24 @@ function choose(line: RuleLine): void {
         :describe="describeConnection"
         >Any client</CallerList
       >
-      <div class="rules" role="group" aria-label="Rules" data-part="rules">
-        <TrafficTile
-          v-for="line in shown"
-          :key="line.key"
-          v-draws="coreReference('Service', line.name)"
-          :class="{
-            rule: line.rule,
-            missing: !line.rule,
-            lit: line === chosen && playback.reached(1),
-            muted: line.isSystem,
-          }"
-          :aria-current="line === chosen || undefined"
-          :title="line.rule ? `${line.name}, ${addressOf(line.rule)}/${line.rule.protocol}` : line.name"
-          :line="line"
-          :label="`Connections to ${line.name}`"
-          :failure="failureWord(line.failed.rows)"
-          :is-counted="isCounted"
-          :describe="describeConnection"
-          :on-choose="line.rule && (() => choose(line))"
-        >
-          <RuleName :name="line.name" :cluster-ip="line.rule?.clusterIp" :among="view.rules" />
-          <span v-if="line.rule" class="fact second address">{{ addressOf(line.rule) }}</span>
-        </TrafficTile>
-        <span v-if="shown.length === 0" class="tile missing">No rules</span>
-        <p class="rest second">
-          <OtherRules
-            :rules="hidden.flatMap(({ rule }) => rule ?? [])"
-            :count="view.total - shown.filter(({ rule }) => rule).length"
-            :system-count="hidden.filter((line) => line.rule && line.isSystem).length"
-            @choose="$emit('choose', $event)"
-          />
-          <CountButton
-            v-if="rest.count > 0"
-            data-part="detail"
-            :group="rest"
-            :text="countText(rest.count)"
-            label="Connections through the other rules"
-            :describe="describeConnection"
-          />
-        </p>
-      </div>
-      <div class="picks">
-        <div v-for="(line, index) in shown" :key="line.key" class="beside">
-          <PickMark
-            v-if="line === chosen && line.rule"
-            :rule="line.rule"
-            :is-dropped="line.rule.localOnly"
-            :is-reached="playback.reached(2)"
-            :is-crowded="noteOf(shown[index + 1]) !== undefined"
-          />
-          <span v-else :class="line.failed.count > 0 ? 'error' : 'second'" data-part="detail">{{ noteOf(line) }}</span>
-        </div>
-      </div>
+      <RuleTiles
+        class="rules"
+        :view="view"
+        :lines="lines"
+        :shown="shown"
+        :chosen="chosen"
+        :is-counted="isCounted"
+        :is-reached="playback.reached(1)"
+        @choose="choose"
+        @choose-other="$emit('choose', $event)"
+      />
+      <RulePicks
+        class="picks"
+        :shown="shown"
+        :chosen="chosen"
+        :has-all-rules="!isViewPartial && view.total <= view.rules.length"
+        :is-reached="playback.reached(2)"
+      />
       <div class="side">
         <ServedPods
           v-if="chosen?.rule"
@@ -317,19 +219,6 @@ function choose(line: RuleLine): void {
 .side {
   grid-row: 2 / -1;
 }
-.rest {
-  display: flex;
-  justify-content: space-between;
-  padding-inline: 9px;
-}
-.beside {
-  display: grid;
-  place-content: center;
-  height: min(38px, var(--pitch) - 4px);
-  margin-bottom: max(4px, var(--pitch) - 38px);
-  white-space: nowrap;
-  --pick: min(52px, var(--pitch) + 6px);
-}
 .side {
   flex-direction: column;
   gap: 16px;
@@ -357,13 +246,6 @@ function choose(line: RuleLine): void {
     grid-template-columns:
       [callers] minmax(0, 1fr) 4.5cqw [rules] minmax(0, 1.5fr) [pick] 72px 2cqw
       [pods] minmax(0, 1.5fr);
-  }
-  .beside {
-    line-height: 1;
-    white-space: normal;
-  }
-  .beside :deep(.how) {
-    display: none;
   }
 }
 </style>
