@@ -28,6 +28,13 @@ const lists = [
 ] as const
 const columns: readonly DataColumn<Repeated<Decision>>[] = [
   { title: 'Time', text: (row) => clockText(row.time), tone: () => 'quiet' },
+  {
+    title: 'Count',
+    hint: 'How often the log has this result for the pod. The row shows the newest.',
+    text: (row) => countText(row.times),
+    sort: (row) => row.times,
+    align: 'right',
+  },
   { title: 'Pod', text: (row) => row.pod, mark: (row) => outcomeMark(row.outcome), grows: true },
   { title: 'Node', text: (row) => row.node || '–' },
   {
@@ -36,13 +43,6 @@ const columns: readonly DataColumn<Repeated<Decision>>[] = [
     sort: (row) => row.feasible,
     align: 'right',
     hint: 'Feasible nodes / total nodes',
-  },
-  {
-    title: 'Count',
-    hint: 'How often the log has this result for the pod. The row shows the newest.',
-    text: (row) => countText(row.times),
-    sort: (row) => row.times,
-    align: 'right',
   },
 ]
 </script>
