@@ -2,10 +2,12 @@
 import { computed } from 'vue'
 import { countText, rateText } from '../../../main/text/number.ts'
 import { minuteMs, trendStepMs, type TallyView } from '../../../preload/contract/tally.ts'
+import { viewedAt } from '../../shared/bridge/past.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
 import { useSubject } from '../../shared/stores/subject.ts'
 import { scaleTop } from '../charts/scale.ts'
 import { tense } from '../picture/tense.ts'
+import { trendMark } from './trend-mark.ts'
 import { gapsOf, minuteCounts, ratesOf, sinceFirstCount, steepestRise, trendPath } from './trend.ts'
 
 /** Up to ten minutes of a tally's rate, with the story that began as it rose most. It fills its given height. */
@@ -40,16 +42,10 @@ const mark = computed(() => {
   const index = steepestRise(rates.value.slice(-values.value.length))
   if (index === undefined) return undefined
   const from = props.view.trendTo - spanMs.value
-  const end = from + (index + 1) * trendStepMs
-  const near = commands.stories
-    .flatMap(({ id, origin, title, startedAt, happenings = [] }) => [
-      { id, title, time: startedAt, isUsers: origin !== 'cluster' },
-      ...happenings.map((each) => ({ id, title: each.title, time: each.time, isUsers: false })),
-    ])
-    .filter(({ time }) => time < end && time >= end - 2 * trendStepMs)
-    .sort((a, b) => a.time - b.time)
-  const story = near.find(({ isUsers }) => isUsers) ?? near[0]
-  return story && { story, share: (story.time - from) / spanMs.value }
+  // The line ends at its last whole step, and what happened since then stands at that end.
+  const shareOf = (time: number): number => Math.min(1, (time - from) / spanMs.value)
+  const story = trendMark(commands.stories, from, viewedAt.value ?? Infinity, from + (index + 1) * trendStepMs)
+  return story && { story, share: shareOf(story.time), others: story.otherTimes.map(shareOf) }
 })
 const percent = (share: number): string => `${100 * share}%`
 </script>
@@ -73,6 +69,7 @@ const percent = (share: number): string => `${100 * share}%`
       </svg>
       <template v-if="mark">
         <span class="rule" :style="{ left: percent(mark.share) }" />
+        <span v-for="(share, index) in mark.others" :key="index" class="rule other" :style="{ left: percent(share) }" />
         <button
           class="story second"
           :style="
@@ -83,7 +80,7 @@ const percent = (share: number): string => `${100 * share}%`
           :title="`Follow “${mark.story.title}”`"
           @click="subject.followCommand(mark.story.id)"
         >
-          {{ mark.story.title }}
+          {{ mark.story.text }}
         </button>
       </template>
     </div>
@@ -143,6 +140,9 @@ path {
   position: absolute;
   inset-block: 4px 0;
   border-left: 1px dashed var(--text-third);
+}
+.rule.other {
+  top: 24px;
 }
 .story {
   position: absolute;
