@@ -89,7 +89,9 @@ const playback = usePlayback(
 /** Without work to show or a chosen controller, the picture is of all controllers and workloads. */
 const isOverview = computed(() => !reconcile.value && !shown.isPinned)
 /** A beginner's lesson leaves the figures out. */
-const hasFigures = computed(() => isOverview.value && parts.shown === undefined && isOffered('observe.tally'))
+const hasFigures = computed(
+  () => !reconcile.value && !hold.value && parts.shown === undefined && isOffered('observe.tally'),
+)
 const minute = useLastMinute(() => (hasFigures.value ? props.processId : undefined))
 const ownKind = computed(() =>
   Object.keys(workloadControllers).find((kind) => workloadControllers[kind] === name.value),
@@ -223,6 +225,7 @@ const wires = computed((): Wire[] => {
             :ending="showsEnd ? shown.ending : undefined"
             :workloads="standing"
             :view="view"
+            :minute="hasFigures ? minute : undefined"
             :hold="hold"
             :reconcile="reconcile"
             :object="shown.object"

@@ -12,11 +12,13 @@ import ShortName from '../picture/ShortName.vue'
 import type { Playback } from '../picture/use-playback.ts'
 import { tense } from '../picture/tense.ts'
 import { unmarked } from '../../../main/text/marked-text.ts'
+import CountedWrites from './CountedWrites.vue'
 import EndSlots from './EndSlots.vue'
 import { goalOf } from './goals.ts'
 import { actionText, decisiveCounts, mainWrites } from './reconcile-text.ts'
 import { keyName, keyText } from './queue-key.ts'
 import ReplicaSlots from './ReplicaSlots.vue'
+import type { LastMinute } from './use-last-minute.ts'
 import type { Workload } from './workloads.ts'
 import WorkloadTable from './WorkloadTable.vue'
 import WrittenObject from './WrittenObject.vue'
@@ -36,6 +38,8 @@ const props = defineProps<{
   ending: Comparison | undefined
   /** The controller's workloads, for the present. */
   workloads: readonly Workload[]
+  /** Its counts, for the present. */
+  minute: LastMinute | undefined
   /** The kind whose change woke it. */
   changedKind: string | undefined
   hold: Hold | undefined
@@ -156,7 +160,10 @@ const moment = computed(() => {
       <h3 class="heading"><i class="step">4</i>Write</h3>
       <div class="body" :class="{ later: !playback.reached(3) }" data-anchor="write">
         <p v-if="reconcile?.error" class="tile broken selectable failure" tabindex="0">{{ reconcile.error }}</p>
-        <span v-else-if="!writes" class="tile missing">No write</span>
+        <CountedWrites v-else-if="minute" :minute="minute" :controller="controller" :rows="rows" />
+        <span v-else-if="!writes" class="tile missing">{{
+          reconcile || hold ? 'No write' : 'No reconcile shown'
+        }}</span>
         <template v-else>
           <b>{{ actionText(writes) }}</b>
           <WrittenObject
