@@ -17,6 +17,7 @@ import CloudPicture from './CloudPicture.vue'
 import InstanceTable from './InstanceTable.vue'
 import LoadBalancerTable from './LoadBalancerTable.vue'
 import RouteTable from './RouteTable.vue'
+import TargetTable from './TargetTable.vue'
 import { tabs } from './view.ts'
 
 const lab = useLab()
@@ -64,6 +65,11 @@ const charts = [
     /></template>
     <template v-if="view" #balancers>
       <LoadBalancerTable class="list" :view="view" />
+      <p v-if="view.loadBalancers.length > 0" class="second">
+        A load balancer counts only connections from outside the cluster. Calls from pods and nodes do not pass it,
+        because kube-proxy’s rules send them straight to a pod.
+      </p>
+      <TargetTable class="list" :view="view" />
       <CommandHint command="kubectl get services -A --field-selector spec.type=LoadBalancer" />
     </template>
     <template v-if="view" #instances><InstanceTable class="list" :view="view" /></template>
@@ -77,6 +83,6 @@ const charts = [
 <style scoped>
 .list {
   flex: 1;
-  min-height: 200px;
+  min-height: 150px;
 }
 </style>

@@ -31,7 +31,13 @@ const balancerColumns: readonly DataColumn<LoadBalancerRow>[] = [
     text: (row) => `${row.healthyTargets.length}/${row.targets.length}`,
     align: 'right',
   },
-  { title: 'Connections', text: (row) => String(row.connections), sort: (row) => row.connections, align: 'right' },
+  {
+    title: 'From outside',
+    hint: 'Connections from outside the cluster, since the load balancer was created',
+    text: (row) => String(row.connections),
+    sort: (row) => row.connections,
+    align: 'right',
+  },
 ]
 
 function openService(row: LoadBalancerRow): void {

@@ -14,3 +14,16 @@ export function faultText({ latencyMs, errorRate }: CloudView['trouble']): strin
     .filter(Boolean)
     .join(', ')
 }
+
+/** A node to which a Service's load balancer can send connections. */
+export interface Target {
+  readonly service: string
+  readonly node: string
+  readonly isHealthy: boolean
+}
+
+export const targetsOf = (balancers: readonly LoadBalancerRow[]): Target[] =>
+  balancers.flatMap(({ description: service, targets, healthyTargets }) => {
+    const healthy = new Set(healthyTargets)
+    return targets.map((node) => ({ service, node, isHealthy: healthy.has(node) }))
+  })

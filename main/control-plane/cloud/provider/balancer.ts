@@ -116,6 +116,7 @@ export class Balancer {
     const address = healthy.length === 0 ? undefined : this.#addressOf(healthy[this.#turn++ % healthy.length]!)
     if (address === undefined) return refuse('targets')
     this.#connections++
+    this.#changed()
     flow.destination = { address, port: port.nodePort }
     flow.hops.push({ ...hop, to: flow.destination, refusal: undefined })
     return 'accept'
