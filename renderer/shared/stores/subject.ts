@@ -128,8 +128,12 @@ export const useSubject = defineStore('subject', () => {
       : shown.subject,
   )
 
+  /** The dashboard whose earlier work is followed. That subject means nothing in another view. */
+  let earlierWorkOf: ComponentName | undefined
+
   function choose(follow: string): void {
     inspected.value = undefined
+    earlierWorkOf = undefined
     const isSame = follow === offeredId.value
     // Each picture finds the subject's own instance.
     const { view, path, tab } = navigation.place
@@ -139,6 +143,7 @@ export const useSubject = defineStore('subject', () => {
 
   /** Closes the story too. */
   function release(): void {
+    earlierWorkOf = undefined
     inspected.value = undefined
     navigation.replace(isOnMap.value ? { view: 'map', path: [] } : navigation.place, {})
   }
@@ -162,6 +167,11 @@ export const useSubject = defineStore('subject', () => {
       else if (navigation.following.step !== undefined && !isOpen.value) release()
     },
   )
+  watch([component, isOpen], () => {
+    // A story that the user has opened leads from view to view.
+    if (isOpen.value) earlierWorkOf = undefined
+    else if (earlierWorkOf && earlierWorkOf !== component.value) release()
+  })
   // A story that is left at its first chapter has no step in the route.
   watch([isOnMap, chosen], ([isOn, id], [wasOn, before]) => {
     if (wasOn && !isOn && !component.value && id === before) release()
@@ -221,6 +231,11 @@ export const useSubject = defineStore('subject', () => {
     awaitsCommand: computed(() => followsCommands.value && shownId.value === undefined),
     canRelease: computed(() => chosen.value !== undefined),
     followCommand: choose,
+    /** Follows a subject only until the user leaves the open dashboard. */
+    followEarlierWork(follow: string): void {
+      choose(follow)
+      earlierWorkOf = component.value
+    },
     /** Follows an object without opening the inspector. */
     followObject: (followedObject: FollowedObject): void => choose(keyOf(followedObject)),
     release,

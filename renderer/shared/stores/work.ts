@@ -66,7 +66,7 @@ export const useWork = defineStore('work', () => {
       const { steps: [first] = [], groups: [group] = [], last } = ofSubject.value ?? {}
       // No picture opens on bookkeeping by itself.
       if (group) pick(first && subject.showsNow ? undefined : (first ?? group.items[0]))
-      else if (last) subject.followCommand(last.follow)
+      else if (last) subject.followEarlierWork(last.follow)
     },
     unpick: (): void => void (choice.value = undefined),
   }
