@@ -2,7 +2,7 @@
 import type { Pod } from '../../../main/api/generated/types.ts'
 import { controllerOf, keyOf } from '../../../main/api/machinery/object.ts'
 import { isPodActive, isPodReady } from '../../../main/api/machinery/pod.ts'
-import { isSystemNamespace } from '../../../main/api/machinery/system-namespace.ts'
+import { isSystem } from '../../../main/explain/objects/workloads.ts'
 import { groupBy } from '../../../main/explain/objects/group-by.ts'
 import { conditionsOf } from '../../../main/explain/objects/health.ts'
 import type { ApiObject } from '../../../main/explain/objects/object.ts'
@@ -81,7 +81,7 @@ export function workloadOf(object: ApiObject, owned: readonly Pod[] = []): Workl
   return {
     object,
     controller,
-    isSystem: isSystemNamespace(object.metadata.namespace ?? ''),
+    isSystem: isSystem(object),
     desired,
     pods,
     done,

@@ -3,6 +3,8 @@ import { computed } from 'vue'
 import type { ServiceSpec } from '../../../main/api/generated/types.ts'
 import type { DnsServer } from '../../../preload/contract/topics/node-network.ts'
 import { useCore } from '../../shared/api/collection.ts'
+import { learnSystemNames } from '../../shared/api/system-names.ts'
+import { useCore } from '../../shared/api/collection.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import { useLatest } from '../../shared/bridge/stream.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
@@ -21,6 +23,8 @@ import LookupsPanel from './LookupsPanel.vue'
 import RecordsPanel from './RecordsPanel.vue'
 import { tabs } from './view.ts'
 
+const serviceObjects = useCore('services')
+learnSystemNames('Service', () => serviceObjects.items.value)
 const navigation = useNavigation()
 const player = usePlayer()
 const { value: view } = useLatest('observe.dns', () => null)

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed, useTemplateRef } from 'vue'
 import type { DnsServer, DnsServiceRecord } from '../../../preload/contract/topics/node-network.ts'
-import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { coreReference } from '../node/story.ts'
 import { useRows } from '../node/use-rows.ts'
@@ -25,7 +24,7 @@ const rows = useRows(useTemplateRef('list'))
 const keyOf = ({ namespace, name }: DnsServiceRecord): string => `${namespace}/${name}`
 const groups = computed(() => {
   const rank = (each: DnsServiceRecord): number =>
-    keyOf(each) === props.marked ? 0 : each.namespace === props.home ? 1 : isSystemNamespace(each.namespace) ? 3 : 2
+    keyOf(each) === props.marked ? 0 : each.namespace === props.home ? 1 : isSystemRecord(each) ? 3 : 2
   const byNamespace = new Map<string, DnsServiceRecord[]>()
   let room = rows.value
   const all = props.server?.services ?? []

@@ -14,7 +14,8 @@ import type {
   DnsServiceRecord,
 } from '../../../preload/contract/topics/node-network.ts'
 import { code, prose, unmarked, type Prose } from '../../../main/text/marked-text.ts'
-import { isSystemService, type Story } from '../node/story.ts'
+import { isSystemService } from '../../shared/api/system-names.ts'
+import { type Story } from '../node/story.ts'
 import { tense } from '../picture/tense.ts'
 
 export const isSystemRecord = ({ namespace, name }: DnsServiceRecord): boolean =>

@@ -1,5 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { useCore } from '../../shared/api/collection.ts'
+import { learnSystemNames } from '../../shared/api/system-names.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import { useComponents } from '../../shared/stores/components.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
@@ -13,6 +15,8 @@ import RulesPanel from './RulesPanel.vue'
 import { useProxyScene } from './use-proxy-scene.ts'
 import { tabs } from './view.ts'
 
+const serviceObjects = useCore('services')
+learnSystemNames('Service', () => serviceObjects.items.value)
 const navigation = useNavigation()
 const proxy = useProxyScene()
 const components = useComponents()

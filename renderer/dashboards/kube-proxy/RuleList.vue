@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, useTemplateRef } from 'vue'
 import type { NodeRulesView, ServiceRule } from '../../../preload/contract/topics/node-network.ts'
+import { isSystemService } from '../../shared/api/system-names.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { coreReference, isSystemService } from '../node/story.ts'
 import { firstWith } from '../node/use-choice.ts'

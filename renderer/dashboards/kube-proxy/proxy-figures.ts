@@ -4,7 +4,7 @@ import { obstacleTexts, shownName } from '../../../preload/contract/network-word
 import { foldedValue } from '../../../preload/contract/tally.ts'
 import type { ConnectionLabel, ConnectionRow } from '../../../preload/contract/topics/network-tallies.ts'
 import type { Obstacle, ServiceRule } from '../../../preload/contract/topics/node-network.ts'
-import { isSystemService } from '../node/story.ts'
+import { isSystemService } from '../../shared/api/system-names.ts'
 import { rowsOf, type TrafficLine } from '../node/traffic.ts'
 import { groupOf, groupsOf, type Group } from '../now/counts.ts'
 import { keyOfRule } from './proxy-story.ts'

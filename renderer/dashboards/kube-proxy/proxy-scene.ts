@@ -5,7 +5,8 @@ import type {
   ServiceConnection,
   ServiceRule,
 } from '../../../preload/contract/topics/node-network.ts'
-import { isSystemService, type Story } from '../node/story.ts'
+import { isSystemService } from '../../shared/api/system-names.ts'
+import { type Story } from '../node/story.ts'
 import {
   changeStory,
   connectionStory,

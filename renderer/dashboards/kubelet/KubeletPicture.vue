@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { keyOf } from '../../../main/api/machinery/object.ts'
-import { isSystemNamespace } from '../../../main/api/machinery/system-namespace.ts'
 import { code, prose } from '../../../main/text/marked-text.ts'
 import { targetId } from '../../../preload/contract/debugger.ts'
 import { kubeletWork } from '../../../preload/contract/topics/node-work.ts'
@@ -25,7 +24,7 @@ import { useTally } from '../now/use-tally.ts'
 import { tense } from '../picture/tense.ts'
 import { usePlayback, type Playback } from '../picture/use-playback.ts'
 import { fitting } from '../picture/use-size.ts'
-import {
+import { isSystemLane,
   laneKey,
   laneStory,
   nodeText,
@@ -75,7 +74,7 @@ const shutdown = computed(() =>
 const others = computed(() => lanes.all.filter((lane) => lane !== chosen.value))
 /** Work lights its pods, and the present all of the user's. */
 const isLit = (lane: PodLane): boolean =>
-  lane === chosen.value || (lanes.record ? lanes.worked.has(lane.uid) : !isSystemNamespace(lane.namespace))
+  lane === chosen.value || (lanes.record ? lanes.worked.has(lane.uid) : !isSystemLane(lane))
 
 const stoppedPod = computed(() => shutdown.value && lanes.shown && laneKey(lanes.shown))
 const writes = useRecords(() =>

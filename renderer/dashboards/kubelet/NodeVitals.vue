@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { nodeReference } from '../../../main/explain/objects/object.ts'
 import type { HeartbeatView } from '../../../preload/contract/topics/pod-lanes.ts'
-import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
+import { isSystemPod } from '../../shared/api/system-names.ts'
 import { workloadColour, workloadOfPod } from '../../shared/design/workload-colour.ts'
 import { clockText } from '../../../main/text/time.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
@@ -21,7 +21,7 @@ const memory = computed(() => {
   const workloads = new Map<string, number>()
   let system = capacity - available
   for (const { namespace, name, memoryBytes } of ranking) {
-    if (isSystemNamespace(namespace)) continue
+    if (isSystemPod(`${namespace}/${name}`)) continue
     const colour = workloadColour(namespace, workloadOfPod(name))
     workloads.set(colour, (workloads.get(colour) ?? 0) + memoryBytes)
     system -= memoryBytes

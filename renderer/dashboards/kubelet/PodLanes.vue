@@ -4,7 +4,6 @@ import { capitalized } from '../../../preload/contract/letter-case.ts'
 import type { TallyView } from '../../../preload/contract/tally.ts'
 import type { KubeletLabel } from '../../../preload/contract/topics/node-work.ts'
 import type { HeartbeatView, PodLane, PodStageName } from '../../../preload/contract/topics/pod-lanes.ts'
-import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
 import { counted } from '../../../main/text/number.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
 import { useNavigation } from '../../shared/stores/navigation.ts'
@@ -14,7 +13,7 @@ import PodChip from '../picture/PodChip.vue'
 import { useOutage } from '../picture/use-outage.ts'
 import { fitting } from '../picture/use-size.ts'
 import { actions, nodeWork, podWork, troubleIn, type Work } from './kubelet-figures.ts'
-import { laneKey, orderLanes, stagePurposes, stageTitles } from './lane-story.ts'
+import { isSystemLane, laneKey, orderLanes, stagePurposes, stageTitles } from './lane-story.ts'
 import LaneRow from './LaneRow.vue'
 import OtherLanes from './OtherLanes.vue'
 import WorkCounts from './WorkCounts.vue'
@@ -50,7 +49,6 @@ const laneHeight = computed(() => (total.value && !hasColumns.value ? 50 : 27))
 /** The width that would leave the stages as much room without the counts' columns. */
 const trackWidth = computed(() => props.width - (hasColumns.value ? 310 : 0))
 const hasPurposes = computed(() => trackWidth.value > 760 && props.height > 110)
-const isSystem = ({ namespace }: PodLane): boolean => isSystemNamespace(namespace)
 const rooms = computed(() =>
   fitting(
     props.height - 42 - (hasPurposes.value ? 16 : 0) - (props.unseen.length > 0 ? 27 : 0) - (props.tally ? 24 : 0),
@@ -62,8 +60,8 @@ const shown = computed(() => {
     props.lanes.filter((lane) => lane.outcome === 'stuck' || (total.value && troubleIn(workOf(lane)!))),
   )
   // The system's pods are folded beside the user's, unless one is the news.
-  const isFolded = (lane: PodLane): boolean => isSystem(lane) && lane !== props.chosen && !troubled.has(lane)
-  const hasOwn = !props.lanes.every(isSystem) || (props.chosen !== undefined && !isSystem(props.chosen))
+  const isFolded = (lane: PodLane): boolean => isSystemLane(lane) && lane !== props.chosen && !troubled.has(lane)
+  const hasOwn = !props.lanes.every(isSystemLane) || (props.chosen !== undefined && !isSystemLane(props.chosen))
   const listsAll = !hasOwn || (props.listsSystem && props.lanes.length <= rooms.value)
   const ordered = orderLanes(props.lanes).filter((lane) => listsAll || !isFolded(lane))
   const weight = (lane: PodLane): number =>
@@ -77,7 +75,7 @@ const rest = computed(() => {
   const { length } = hidden.value
   const stuck = hidden.value.filter(({ outcome }) => outcome === 'stuck').length
   if (stuck > 0) return `${length} more, ${stuck} not ready`
-  return counted(length, hidden.value.every(isSystem) ? 'system pod' : 'more pod')
+  return counted(length, hidden.value.every(isSystemLane) ? 'system pod' : 'more pod')
 })
 const firstRow = computed(() => (props.unseen.length > 0 ? 4 : 3))
 </script>
@@ -138,7 +136,7 @@ const firstRow = computed(() => (props.unseen.length > 0 ? 4 : 3))
       :has-columns="hasColumns"
       :is-tight="trackWidth <= 960"
       :lit="isLit(lane)"
-      :muted="isSystem(lane) || lane.outcome === 'removed'"
+      :muted="isSystemLane(lane) || lane.outcome === 'removed'"
       :step="lane === chosen ? step : undefined"
       @choose="(stage) => $emit('choose', lane, stage)"
     />

@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import type { Pod } from '../../../main/api/generated/types.ts'
 import { keyOf } from '../../../main/api/machinery/object.ts'
 import type { ApiObject } from '../../../main/explain/objects/object.ts'
+import { isSystemPod } from '../../shared/api/system-names.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useTopic } from '../../shared/stores/topic.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
@@ -18,7 +19,7 @@ const chosen = ref('')
 const pod = computed(
   () =>
     (props.pods.find((each) => keyOf(each) === chosen.value) ??
-      props.pods.find(({ metadata }) => metadata.namespace !== 'kube-system') ??
+      props.pods.find((each) => !isSystemPod(keyOf(each))) ??
       props.pods[0]) as unknown as Pod | undefined,
 )
 const calls = computed(() => (pod.value && runtime.value ? callsOf(pod.value, runtime.value) : []))

@@ -2,10 +2,10 @@ import type { HealthMark } from '../../../main/api/kinds/kind.ts'
 import type { HistoryRecord } from '../../../preload/contract/history.ts'
 import { asSentence, capitalized } from '../../../preload/contract/letter-case.ts'
 import type { PodLane, PodStage, PodStageName } from '../../../preload/contract/topics/pod-lanes.ts'
-import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
 import { code, prose, type Prose } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
 import { durationText } from '../../../main/text/time.ts'
+import { isSystemPod } from '../../shared/api/system-names.ts'
 import { briefError, podText, type Story } from '../node/story.ts'
 import { listText } from '../picture/words.ts'
 
@@ -50,9 +50,11 @@ export function standingLane(lanes: readonly PodLane[]): PodLane | undefined {
   return lanes.find(({ outcome }) => outcome === 'stuck') ?? orderLanes(lanes)[0]
 }
 
+export const isSystemLane = (lane: PodLane): boolean => isSystemPod(laneKey(lane))
+
 /** The user's pods before the system's, and the newest first. */
 export function orderLanes(lanes: readonly PodLane[]): PodLane[] {
-  const rank = ({ namespace }: PodLane): number => Number(isSystemNamespace(namespace))
+  const rank = (lane: PodLane): number => Number(isSystemLane(lane))
   return [...lanes].sort((a, b) => rank(a) - rank(b) || b.seenAt - a.seenAt)
 }
 
@@ -118,7 +120,7 @@ export function stateText(lane: PodLane, is: string): Prose {
 /** Says how the pods of a node stand. */
 export function nodeText(lanes: readonly PodLane[], is: string): Prose {
   const has = is === 'is' ? 'has' : 'had'
-  const own = lanes.filter(({ namespace }) => !isSystemNamespace(namespace))
+  const own = lanes.filter((lane) => !isSystemLane(lane))
   if (lanes.length === 0) return `This kubelet ${has} no pods to run.`
   if (own.length === 0) return `This node ${has} ${counted(lanes.length, 'system pod')}, and no pod of yours.`
   if (own.length === 1) return stateText(own[0]!, is)

@@ -1,8 +1,8 @@
 <script setup lang="ts" generic="Label extends string">
 import { computed } from 'vue'
-import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
 import { counted } from '../../../main/text/number.ts'
 import { foldedValue, type TallyRow } from '../../../preload/contract/tally.ts'
+import { isSystemPod } from '../../shared/api/system-names.ts'
 import CountButton from '../now/CountButton.vue'
 import { groupOf, type Group } from '../now/counts.ts'
 import { useSteadyOrder } from '../now/steady-order.ts'
@@ -47,7 +47,7 @@ function partsOf(key: string): { name: string; namespace?: string | undefined } 
       v-for="caller in shown"
       :key="caller.key"
       class="tile caller"
-      :class="{ muted: isSystemNamespace(caller.key), long: partsOf(caller.key).name.length > 12 }"
+      :class="{ muted: isSystemPod(caller.key), long: partsOf(caller.key).name.length > 12 }"
       :data-anchor="`caller ${caller.key}`"
       :title="caller.key"
     >

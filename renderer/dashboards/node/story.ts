@@ -1,7 +1,7 @@
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
 import type { ObjectReference } from '../../../main/explain/objects/object.ts'
-import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
 import { code, prose, type Prose } from '../../../main/text/marked-text.ts'
+import { isSystemPod } from '../../shared/api/system-names.ts'
 
 /** The words for a picture. */
 export interface Story {
@@ -19,13 +19,9 @@ export const plainStory = (text: Prose): Story => ({ mark: 'unknown', text, step
 /** The name in `namespace/name` or `namespace/name:port`. */
 export const nameIn = (key: string): string => key.split(/[/:]/)[1] ?? key
 
-/** `name` is `namespace/name`, with or without a port. */
-export const isSystemService = (name: string): boolean =>
-  isSystemNamespace(name) || name.replace(/:.*/, '') === 'default/kubernetes'
-
 /** Names a pod as code after its noun, with its namespace unless that is the default or the system's. */
 export function podText(namespace: string, name: string): Prose {
-  if (isSystemNamespace(namespace)) return prose`system pod ${code(name)}`
+  if (isSystemPod(`${namespace}/${name}`)) return prose`system pod ${code(name)}`
   return prose`pod ${code(namespace === 'default' ? name : `${namespace}/${name}`)}`
 }
 

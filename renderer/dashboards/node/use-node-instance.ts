@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia'
 import { computed, reactive, shallowRef, watch, type ComputedRef } from 'vue'
-import { isSystemNamespace } from '../../../main/api/machinery/system-namespace.ts'
+import { isSystem } from '../../../main/explain/objects/workloads.ts'
 import type { NodeComponent } from '../../../preload/contract/topics/node-network.ts'
 import type { RecordKind } from '../../../preload/contract/topics/records.ts'
 import { useCluster } from '../../shared/stores/cluster.ts'
@@ -72,7 +72,7 @@ export function useNodeInstance(component: NodeComponent, part: NodePart): NodeI
   const busiest = computed(() => {
     const counts = [...cluster.podsByNode].map(([node, pods]) => ({
       node,
-      count: pods.filter(({ metadata }) => !isSystemNamespace(metadata.namespace ?? '')).length,
+      count: pods.filter((pod) => !isSystem(pod)).length,
     }))
     return counts
       .filter(({ node, count }) => node && count > 0)

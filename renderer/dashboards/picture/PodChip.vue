@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { HealthMark } from '../../../main/api/kinds/kind.ts'
-import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
+import { isSystemPod } from '../../shared/api/system-names.ts'
 import StateMark from '../../shared/design/StateMark.vue'
 import { workloadColour, workloadOfPod } from '../../shared/design/workload-colour.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
@@ -23,7 +23,7 @@ const reference = computed(() => {
 })
 const colour = computed(() => {
   const { namespace, name } = reference.value
-  return isSystemNamespace(namespace) ? 'var(--text-third)' : workloadColour(namespace, workloadOfPod(name))
+  return isSystemPod(props.pod) ? 'var(--text-third)' : workloadColour(namespace, workloadOfPod(name))
 })
 </script>
 

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { CriView } from '../../../preload/contract/topics/node.ts'
+import { isSystemPod } from '../../shared/api/system-names.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
 import StateMark from '../../shared/design/StateMark.vue'
-import { isSystemNamespace } from '../../../main/api/machinery/system-namespace.ts'
 import { counted } from '../../../main/text/number.ts'
 import { firstWith } from '../node/use-choice.ts'
 import PodChip from '../picture/PodChip.vue'
@@ -15,14 +15,14 @@ defineEmits<{ choose: [pod: string] }>()
 const all = computed(() => sandboxesOf(props.view))
 const shown = computed(() =>
   firstWith(
-    all.value.filter(({ pod }) => pod === props.chosen || !isSystemNamespace(pod)),
+    all.value.filter(({ pod }) => pod === props.chosen || !isSystemPod(pod)),
     props.rooms,
     all.value.find(({ pod }) => pod === props.chosen),
   ),
 )
 const hidden = computed(() => all.value.filter((sandbox) => !shown.value.includes(sandbox)))
 const restText = computed(() =>
-  hidden.value.every(({ pod }) => isSystemNamespace(pod))
+  hidden.value.every(({ pod }) => isSystemPod(pod))
     ? `+ ${counted(hidden.value.length, 'system pod')}`
     : undefined,
 )

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { isSystemNamespace } from '../../../main/api/machinery/system-namespace.ts'
 import { counted } from '../../../main/text/number.ts'
 import { capitalized } from '../../../preload/contract/letter-case.ts'
 import type { TallyView } from '../../../preload/contract/tally.ts'
 import type { ChangeLabel } from '../../../preload/contract/topics/node-work.ts'
+import { isSystemPod } from '../../shared/api/system-names.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
 import StateMark from '../../shared/design/StateMark.vue'
 import { resourceNames, resources, type Resource } from '../node/use-figures.ts'
@@ -42,7 +42,7 @@ const weights = computed(() =>
       // With a new key, the other resource's order is forgotten.
       return { key: `${resource.value} ${pod.key}`, count, pod }
     })
-    .sort((a, b) => Number(isSystemNamespace(a.pod.pod)) - Number(isSystemNamespace(b.pod.pod))),
+    .sort((a, b) => Number(isSystemPod(a.pod.pod)) - Number(isSystemPod(b.pod.pod))),
 )
 const ordered = useSteadyOrder(() => weights.value)
 const scales = computed(() => {
@@ -111,7 +111,7 @@ const lineOf = (container: ContainerFigures): string =>
       v-for="pod in shown"
       :key="pod.key"
       class="box"
-      :class="{ system: isSystemNamespace(pod.pod), ended: isMeasured && !runs(pod) }"
+      :class="{ system: isSystemPod(pod.pod), ended: isMeasured && !runs(pod) }"
       role="group"
       :title="`On ${pod.node}`"
       :aria-label="`Sandbox of ${pod.pod} on ${pod.node}`"

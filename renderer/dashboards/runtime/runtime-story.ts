@@ -10,9 +10,9 @@ import type {
   CriSandbox,
   CriView,
 } from '../../../preload/contract/topics/node.ts'
-import { isSystemNamespace } from '../../../main/explain/objects/workloads.ts'
 import { code, prose, type Prose } from '../../../main/text/marked-text.ts'
 import { counted } from '../../../main/text/number.ts'
+import { isSystemPod } from '../../shared/api/system-names.ts'
 import { briefError, podText, type Story } from '../node/story.ts'
 
 export const shortImage = (image: string): string => image.split('@')[0]!.split('/').at(-1)!
@@ -34,7 +34,7 @@ export function containerMark({ state, exitCode }: CriContainer): HealthMark {
 export function sandboxesOf({ sandboxes }: CriView): CriSandbox[] {
   return [...new Map(sandboxes.map((each) => [each.pod, each])).values()].sort(
     (a, b) =>
-      Number(isSystemNamespace(a.pod)) - Number(isSystemNamespace(b.pod)) ||
+      Number(isSystemPod(a.pod)) - Number(isSystemPod(b.pod)) ||
       Number(b.state === 'ready') - Number(a.state === 'ready') ||
       a.ageMs - b.ageMs,
   )

@@ -1,7 +1,7 @@
 import { computed, reactive, type Ref } from 'vue'
-import { isSystemNamespace } from '../../../main/api/machinery/system-namespace.ts'
 import { machineOf } from '../../../preload/contract/process-id.ts'
 import type { CriRecord, CriView } from '../../../preload/contract/topics/node.ts'
+import { isSystemPod } from '../../shared/api/system-names.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import { useRecords, type Part, type RecordOf } from '../../shared/stores/part.ts'
 import { useNodeRecords } from '../node/use-node-records.ts'
@@ -38,7 +38,7 @@ export function useSandbox(
     const here = past.records.filter(({ process }) => machineOf(process) === machine())
     const pods = [...new Map(here.map(({ facts }) => [facts.pod, facts])).values()].filter(({ sandbox }) => sandbox)
     const facts =
-      pods.find(({ pod }) => pod === own.pod) ?? pods.findLast(({ pod }) => !isSystemNamespace(pod!)) ?? pods.at(-1)
+      pods.find(({ pod }) => pod === own.pod) ?? pods.findLast(({ pod }) => !isSystemPod(pod!)) ?? pods.at(-1)
     return facts && { ...facts, calls: [] }
   }
   const pod = computed(() => {

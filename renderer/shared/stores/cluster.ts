@@ -7,6 +7,7 @@ import { withFinding } from '../api/finding-health.ts'
 import { groupBy } from '../../../main/explain/objects/group-by.ts'
 import { conditionsOf } from '../../../main/explain/objects/health.ts'
 import { cachedHealth } from '../api/kinds.ts'
+import { learnSystemNames } from '../api/system-names.ts'
 import type { ApiObject } from '../../../main/explain/objects/object.ts'
 import { selects } from '../../../main/explain/objects/workloads.ts'
 import { useFindings } from './findings.ts'
@@ -29,6 +30,7 @@ export const useCluster = defineStore('cluster', () => {
   const findings = useFindings()
   const nodes = useCore('nodes')
   const pods = useCore('pods')
+  learnSystemNames('Pod', () => pods.items.value)
 
   const podsByNode = computed(() => {
     const byNode = new Map<string, ApiObject[]>()
