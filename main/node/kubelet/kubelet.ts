@@ -64,6 +64,7 @@ import { reportFailure } from '../../api/machinery/typed-failure.ts'
 import { isMirrorPod, mirrorAnnotation } from '../../api/machinery/pod.ts'
 import { lastLines } from './pleg/last-lines.ts'
 import { staysStopped } from './events/container-decisions.ts'
+import { restartsIn } from './pod-restarts.ts'
 
 /** Limits from the KubeletConfiguration. Unset fields use upstream's defaults. */
 export interface KubeletLimits {
@@ -570,6 +571,7 @@ export class Kubelet implements Program {
           static: isStaticPod(pod),
           phase: status?.phase ?? 'Pending',
           podIP: status?.podIP ?? '',
+          restarts: restartsIn(status),
           containers: (status?.containerStatuses ?? []).map((each) => ({
             name: each.name,
             ready: each.ready,

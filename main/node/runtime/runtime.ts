@@ -560,7 +560,7 @@ export class SimulatedRuntime implements ContainerRuntime, Program {
     const image = substitute ?? (await this.#resolve(reference, requested, auth))
     const missing = this.#state.images.missingBytes(image)
     if (missing > 0) await this.#spend((missing / registries.bytesPerSecond) * 1000 + 60)
-    this.#state.images.add(image, name)
+    this.#state.images.addPulled(image, name, this.#process.kernel.now())
     this.#process.journal.info('PullImage returns image reference', {
       image: name,
       reference: image.id,

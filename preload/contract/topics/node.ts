@@ -8,6 +8,8 @@ export interface KubeletPod {
   readonly phase: string
   readonly podIP: string
   readonly containers: readonly KubeletContainer[]
+  /** Of all its containers, init containers too. Absent if there was none. */
+  readonly restarts?: { readonly count: number; readonly lastAt: number | undefined } | undefined
 }
 
 export interface KubeletContainer {
@@ -139,6 +141,8 @@ export interface CriImage {
   readonly repoTags: readonly string[]
   readonly sizeBytes: number
   readonly origin: 'catalogue' | 'spec' | 'registry' | 'imported' | 'placeholder'
+  /** When the runtime last pulled it. */
+  readonly pulledAt?: number | undefined
   readonly layers: readonly CriLayer[]
 }
 

@@ -4,7 +4,6 @@ import type { ServiceSpec } from '../../../main/api/generated/types.ts'
 import type { DnsServer } from '../../../preload/contract/topics/node-network.ts'
 import { useCore } from '../../shared/api/collection.ts'
 import { learnSystemNames } from '../../shared/api/system-names.ts'
-import { useCore } from '../../shared/api/collection.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import { useLatest } from '../../shared/bridge/stream.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
@@ -23,8 +22,6 @@ import LookupsPanel from './LookupsPanel.vue'
 import RecordsPanel from './RecordsPanel.vue'
 import { tabs } from './view.ts'
 
-const serviceObjects = useCore('services')
-learnSystemNames('Service', () => serviceObjects.items.value)
 const navigation = useNavigation()
 const player = usePlayer()
 const { value: view } = useLatest('observe.dns', () => null)
@@ -48,6 +45,7 @@ const server = computed(
 )
 
 const services = useCore('services')
+learnSystemNames('Service', () => services.items.value)
 /** What CoreDNS knew in the past is not recorded, so the Services of that time stand for it. */
 const viewedServer = computed((): DnsServer | undefined => {
   if (!server.value || isAvailable('observe.topic')) return server.value

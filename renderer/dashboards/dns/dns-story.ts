@@ -15,7 +15,7 @@ import type {
 } from '../../../preload/contract/topics/node-network.ts'
 import { code, prose, unmarked, type Prose } from '../../../main/text/marked-text.ts'
 import { isSystemService } from '../../shared/api/system-names.ts'
-import { type Story } from '../node/story.ts'
+import type { Story } from '../node/story.ts'
 import { tense } from '../picture/tense.ts'
 
 export const isSystemRecord = ({ namespace, name }: DnsServiceRecord): boolean =>

@@ -16,8 +16,8 @@ const shown = computed(() => (props.instance.isAll ? undefined : props.instance.
 const failing = computed(() => props.instance.all.filter((each) => each.state !== 'running' && each !== shown.value))
 
 function choose(on: string): void {
-  if (on !== allNodes) return navigation.adjust({ on, path: [] })
-  // Only the picture of the present can show all nodes.
+  if (on !== allNodes || props.instance.tabOffersAll) return navigation.adjust({ on, path: [] })
+  // From here, only the picture of the present can show all nodes.
   if (!work.isIdle) subject.showNow()
   navigation.adjust({ on, path: [], tab: undefined })
 }

@@ -1,4 +1,4 @@
-import { computed, reactive } from 'vue'
+import { computed, reactive, shallowRef, watchEffect } from 'vue'
 import { componentDeclarations, type ComponentName } from '../../../preload/contract/components.ts'
 import { useComponents, type ComponentInstance } from '../../shared/stores/components.ts'
 import { useLeader } from '../../shared/stores/leader.ts'
@@ -16,8 +16,10 @@ export interface InstanceChoice {
   readonly chosen: ComponentInstance | undefined
   /** It runs on several nodes, which its picture of the present can show together. */
   readonly offersAll: boolean
-  /** The picture shows the present on all nodes. Work and the tabs are of one node, which is `chosen`. */
+  /** The picture of the present, or the open tab, shows all nodes. Work and the other tabs are of `chosen`. */
   readonly isAll: boolean
+  /** The open tab can list all nodes. */
+  readonly tabOffersAll: boolean
   readonly processId: string | undefined
   readonly leader: ComponentInstance | undefined
   /** The machine of the replica that did the work in the picture. No other replica may show that work as its own. */
@@ -38,10 +40,12 @@ export interface InstanceOptions {
   readonly leader?: () => string | undefined
   /** Only for a component that runs on every node: whether to show them all if the route names none. */
   readonly opensOnAll?: () => boolean
+  /** The tabs that can list all nodes. */
+  readonly tabsOfAll?: readonly string[]
 }
 
 /**
- * The instance in the route, else the replica whose work is drawn, else the one that worked on a subject that the user
+ * The instance in the route, else the node with which a tab was opened, else the replica whose work is drawn, else the one that worked on a subject that the user
  * chose, else an unhealthy one, else the preferred one, the one that worked on the last command, or the leader.
  */
 export function useInstance(component: ComponentName, options: InstanceOptions = {}): InstanceChoice {
@@ -58,6 +62,11 @@ export function useInstance(component: ComponentName, options: InstanceOptions =
     () => named(options.leader?.()) ?? all.value.find(({ processId }) => processId === leaseHolder?.value),
   )
   const workedOn = computed(() => options.worked?.())
+  const offersAll = computed(() => options.opensOnAll !== undefined && all.value.length > 1)
+  const tab = computed(() => navigation.place.tab ?? 'overview')
+  /** What the picture last showed. A tab stays with that, whatever happens meanwhile. */
+  const pictured = shallowRef<{ readonly name: string | undefined; readonly isAll: boolean }>()
+  const kept = computed(() => (tab.value === 'overview' ? undefined : pictured.value))
   const chosen = computed(() => {
     const followed = all.value.find(({ machine }) => machine === options.followed?.())
     const usual = named(options.preferred?.()) ?? followed ?? leader.value ?? all.value[0]
@@ -65,19 +74,24 @@ export function useInstance(component: ComponentName, options: InstanceOptions =
     return (
       named(navigation.place.on) ??
       named(options.routed?.()) ??
+      named(kept.value?.name) ??
       all.value.find(({ machine }) => machine === workedOn.value) ??
       (subject.isChosen ? followed : undefined) ??
       unhealthy ??
       usual
     )
   })
-  const offersAll = computed(() => options.opensOnAll !== undefined && all.value.length > 1)
+  const tabOffersAll = computed(() => options.tabsOfAll?.includes(tab.value) ?? false)
   const isAll = computed(() => {
-    const { on, tab = 'overview' } = navigation.place
-    if (!offersAll.value || tab !== 'overview' || !work.isIdle) return false
+    const { on } = navigation.place
+    if (!offersAll.value || !(tab.value === 'overview' ? work.isIdle : tabOffersAll.value)) return false
     if (on) return on === allNodes && !named(on)
-    return !options.routed?.() && chosen.value?.state === 'running' && options.opensOnAll!()
+    if (options.routed?.()) return false
+    return tabOffersAll.value ? kept.value?.isAll === true : chosen.value?.state === 'running' && options.opensOnAll!()
+  })
+  watchEffect(() => {
+    if (offersAll.value && tab.value === 'overview') pictured.value = { name: chosen.value?.name, isAll: isAll.value }
   })
   const processId = computed(() => chosen.value?.processId)
-  return reactive({ component, all, chosen, offersAll, isAll, leader, workedOn, processId })
+  return reactive({ component, all, chosen, offersAll, isAll, tabOffersAll, leader, workedOn, processId })
 }

@@ -6,29 +6,36 @@ import EmptyState from '../../shared/design/EmptyState.vue'
 import Panel from '../../shared/design/Panel.vue'
 import { countText } from '../../../main/text/number.ts'
 import { ruleConnections } from '../../../preload/contract/topics/network-tallies.ts'
+import { machineOf } from '../../../preload/contract/process-id.ts'
+import { withNodeColumn, type OnNode } from '../node/node-tables.ts'
 import { groupsOf, isGap } from '../now/counts.ts'
 import { useTally } from '../now/use-tally.ts'
 import { keyOfRule } from './proxy-story.ts'
 import { clockText } from '../../../main/text/time.ts'
 import { useRecords, type RecordOf } from '../../shared/stores/part.ts'
 
-type Connection = RecordOf<'connection'>
+type Connection = OnNode<RecordOf<'connection'>>
 
-const props = defineProps<{ machine: string }>()
+/** Without a `machine`, it lists the connections of all nodes. */
+const props = defineProps<{ machine: string | undefined }>()
 defineEmits<{ choose: [record: Connection] }>()
-const list = useRecords(() => ({ kinds: ['connection'] as const, machine: props.machine, limit: 100 }))
-const rows = computed(() => list.records.toReversed())
+const list = useRecords(() => ({
+  kinds: ['connection'] as const,
+  ...(props.machine && { machine: props.machine }),
+  limit: 100,
+}))
+const rows = computed(() => list.records.map((record) => ({ ...record, node: machineOf(record.process) })).reverse())
 const tally = useTally(ruleConnections, () => ({ place: props.machine }))
 const repeats = computed(() => {
-  const groups = groupsOf(tally.value?.rows ?? [], ({ labels: { client, rule, verdict } }) =>
-    [client, rule, verdict === 'passed'].join(),
+  const groups = groupsOf(tally.value?.rows ?? [], ({ place, labels: { client, rule, verdict } }) =>
+    [place, client, rule, verdict === 'passed'].join(),
   )
   return new Map(groups.map(({ key, count }) => [key, count]))
 })
 /** Only rules count connections. */
-function repeatsOf({ facts: { client, rule, destination } }: Connection): number | undefined {
-  if (!rule || !tally.value || isGap(tally.value)) return undefined
-  return repeats.value.get([client.pod ?? client.machine, keyOfRule(rule), destination !== undefined].join()) ?? 0
+function repeatsOf({ node, facts: { client, rule, destination } }: Connection): number | undefined {
+  if (!rule || !tally.value || isGap(tally.value, node)) return undefined
+  return repeats.value.get([node, client.pod ?? client.machine, keyOfRule(rule), destination !== undefined].join()) ?? 0
 }
 const columns: readonly DataColumn<Connection>[] = [
   { title: 'Time', text: ({ time }) => clockText(time), tone: () => 'quiet' },
@@ -60,14 +67,14 @@ const columns: readonly DataColumn<Connection>[] = [
   >
     <DataTable
       label="Connections"
-      :columns="columns"
+      :columns="withNodeColumn(columns, machine === undefined)"
       :rows="rows"
       :row-key="({ key }) => key"
       @choose="(record) => $emit('choose', record)"
     >
       <template #empty
         ><EmptyState v-if="list.isLoading" title="Loading" busy /><EmptyState v-else title="No connections yet"
-          >No connection from this node is recorded.</EmptyState
+          >No connection from {{ machine ? 'this' : 'any' }} node is recorded.</EmptyState
         ></template
       >
     </DataTable>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { machineOf } from '../../../preload/contract/process-id.ts'
 import { useCore } from '../../shared/api/collection.ts'
 import { learnSystemNames } from '../../shared/api/system-names.ts'
 import EmptyState from '../../shared/design/EmptyState.vue'
@@ -15,8 +16,8 @@ import RulesPanel from './RulesPanel.vue'
 import { useProxyScene } from './use-proxy-scene.ts'
 import { tabs } from './view.ts'
 
-const serviceObjects = useCore('services')
-learnSystemNames('Service', () => serviceObjects.items.value)
+const services = useCore('services')
+learnSystemNames('Service', () => services.items.value)
 const navigation = useNavigation()
 const proxy = useProxyScene()
 const components = useComponents()
@@ -40,9 +41,9 @@ function showRule(key: string): void {
   navigation.adjust({ tab: undefined })
 }
 
-/** Stays on this node. */
+/** Draws it on its own node. */
 function showConnection(record: ProxyRecord): void {
-  const on = proxy.instance.chosen?.name
+  const on = machineOf(record.process)
   proxy.port = undefined
   proxy.chosen = record
   navigation.adjust({ tab: undefined, on })
@@ -70,7 +71,9 @@ function showConnection(record: ProxyRecord): void {
       @choose="showRule"
     />
     <EmptyState v-else title="Loading" busy />
-    <template #rules><RulesPanel :machine="proxy.machine" @choose="showRule" /></template>
-    <template #connections><ConnectionsPanel :machine="proxy.machine" @choose="showConnection" /></template>
+    <template #rules><RulesPanel :instance="proxy.instance" @choose="showRule" /></template>
+    <template #connections
+      ><ConnectionsPanel :machine="proxy.instance.isAll ? undefined : proxy.machine" @choose="showConnection"
+    /></template>
   </ComponentDashboard>
 </template>

@@ -3,7 +3,6 @@ import { computed, ref } from 'vue'
 import type { ProxyRules } from '../../../preload/contract/topics/node.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useTime } from '../../shared/stores/time.ts'
-import { useTopic } from '../../shared/stores/topic.ts'
 import type { DataColumn } from '../../shared/design/data-table.ts'
 import DataTable from '../../shared/design/DataTable.vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
@@ -12,15 +11,25 @@ import Panel from '../../shared/design/Panel.vue'
 import { counted } from '../../../main/text/number.ts'
 import { ageText } from '../../../main/text/time.ts'
 import { ruleKey } from '../../../preload/contract/topics/network-tallies.ts'
+import type { InstanceChoice } from '../frame/use-instance.ts'
+import { useNodeTopics } from '../node/use-node-topics.ts'
+import SyncsPanel from './SyncsPanel.vue'
 
-/** kube-proxy's forwarding rules on this node, by Service. */
-const props = defineProps<{ machine: string }>()
+/** kube-proxy's forwarding rules on one node, by Service. For all nodes, the first one's stand below each node's syncs. */
+const props = defineProps<{ instance: InstanceChoice }>()
 defineEmits<{ choose: [key: string] }>()
 const lab = useLab()
 const time = useTime()
-const id = computed(() => `kube-proxy@${props.machine}`)
-const topic = useTopic(() => id.value, 'rules')
-const view = computed(() => topic.value.value)
+const topics = useNodeTopics(props.instance, 'rules')
+const view = computed(() => topics.views[0]?.value)
+const note = computed(() => {
+  const {
+    node,
+    value: { mode, syncs, syncedAt },
+  } = topics.views[0]!
+  if (props.instance.isAll) return `${mode}, on ${node}`
+  return `${mode}, ${counted(syncs, 'sync')}${syncedAt === undefined ? '' : `, the last ${ageText(time.now - syncedAt)} ago`}`
+})
 const raw = ref(false)
 const keyOf = (row: ProxyRules): string => ruleKey(row.name, row.protocol, row.clusterIPs[0])
 
@@ -52,14 +61,14 @@ const columns: readonly DataColumn<ProxyRules>[] = [
 </script>
 
 <template>
-  <NotRunning v-if="!view" name="kube-proxy" :running="lab.process(id) !== undefined" :state="topic.state.value" />
-  <Panel
-    v-else
-    title="Rules"
-    :note="`${view.mode}, ${counted(view.syncs, 'sync')}${view.syncedAt === undefined ? '' : `, the last ${ageText(time.now - view.syncedAt)} ago`}`"
-    fill
-    class="rules"
-  >
+  <SyncsPanel v-if="view && instance.isAll" :topics="topics" />
+  <NotRunning
+    v-if="!view"
+    name="kube-proxy"
+    :running="lab.process(instance.processId ?? '') !== undefined"
+    :state="topics.state"
+  />
+  <Panel v-else title="Rules" :note="note" fill class="rules">
     <template #tools>
       <button class="button" :aria-pressed="raw" @click="raw = !raw">{{ raw ? 'As a table' : 'As iptables' }}</button>
     </template>

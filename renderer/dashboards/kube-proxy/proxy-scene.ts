@@ -6,7 +6,7 @@ import type {
   ServiceRule,
 } from '../../../preload/contract/topics/node-network.ts'
 import { isSystemService } from '../../shared/api/system-names.ts'
-import { type Story } from '../node/story.ts'
+import type { Story } from '../node/story.ts'
 import {
   changeStory,
   connectionStory,

@@ -50,17 +50,21 @@ export function useProxyScene(): ProxyScene {
   const toldOn = computed(
     () => (ownStep.value ?? player.steps.findLast(({ component }) => component === 'kube-proxy'))?.process,
   )
-  const { instance, machine } = useNodeInstance('kube-proxy', {
-    get machine() {
-      if (part.picked) return part.machine
-      const last = part.records.findLast(isWork)
-      const process = last?.kind === 'connection' && !subject.isOpen ? last.process : (toldOn.value ?? last?.process)
-      return process ? machineOf(process) : part.machine
+  const { instance, machine } = useNodeInstance(
+    'kube-proxy',
+    {
+      get machine() {
+        if (part.picked) return part.machine
+        const last = part.records.findLast(isWork)
+        const process = last?.kind === 'connection' && !subject.isOpen ? last.process : (toldOn.value ?? last?.process)
+        return process ? machineOf(process) : part.machine
+      },
+      get position() {
+        return part.position
+      },
     },
-    get position() {
-      return part.position
-    },
-  })
+    ['rules', 'connections'],
+  )
   const here = useRecords(() =>
     machine.value && part.hasSubject
       ? { kinds, subject: subject.current, machine: machine.value, step: ownStep.value?.focus, limit: 60 }

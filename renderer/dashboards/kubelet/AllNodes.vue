@@ -126,7 +126,13 @@ const open = (on: string): void => navigation.adjust({ on, path: [] })
         </div>
       </div>
       <div class="rest">
-        <WorkCounts v-if="tally && !isGap(tally)" :work="workOf(tally.rows)" of="all nodes" none="nothing">
+        <WorkCounts
+          v-if="tally && !isGap(tally)"
+          :work="workOf(tally.rows)"
+          of="all nodes"
+          none="nothing"
+          names-no-restart
+        >
           <span class="second">All kubelets, {{ periodText(tally).replace('it ran', 'they ran') }}:</span>
         </WorkCounts>
         <MoreItems :count="hidden.length" label="Other nodes" :text="`+ ${counted(hidden.length, 'more node')}`">

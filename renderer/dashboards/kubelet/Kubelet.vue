@@ -31,6 +31,7 @@ const relayNode = computed(() => request.record && relayOf(request.record)?.mach
 const { instance, machine } = useNodeInstance(
   'kubelet',
   reactive({ machine: computed(() => relayNode.value ?? workNode.machine), position: computed(() => part.position) }),
+  ['pods'],
 )
 
 /** Routes such as `nodes/worker-1/runtime`, which lessons and bookmarks use. */
@@ -83,7 +84,7 @@ const charts: readonly Chart[] = [
       :machine="machine"
       :down="instance.chosen?.state === 'down'"
     />
-    <template #pods><KubeletPanel :key="machine" :machine="machine" /></template>
+    <template #pods><KubeletPanel :instance="instance" /></template>
     <template #lifecycle><PodLifecycle :machine="nodeName" :pods="cluster.podsByNode.get(nodeName) ?? []" /></template>
     <template #nodes><Nodes :chosen="nodeName" /></template>
     <template #metrics><ChartGrid :source="lab.runtimeOf(machine)?.id" :charts="charts" /></template>

@@ -1,36 +1,56 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { countText } from '../../../main/text/number.ts'
+import { clockText } from '../../../main/text/time.ts'
 import type { KubeletPod, ProbeView, WorkerView } from '../../../preload/contract/topics/node.ts'
 import { useLab } from '../../shared/stores/lab.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
-import { useTopic } from '../../shared/stores/topic.ts'
 import type { DataColumn } from '../../shared/design/data-table.ts'
 import DataTable from '../../shared/design/DataTable.vue'
 import EmptyState from '../../shared/design/EmptyState.vue'
 import NotRunning from '../../shared/components/NotRunning.vue'
 import Panel from '../../shared/design/Panel.vue'
+import type { InstanceChoice } from '../frame/use-instance.ts'
+import { noteText, perNodeText, withNodeColumn, type OnNode } from '../node/node-tables.ts'
+import { useNodeTopics } from '../node/use-node-topics.ts'
 import { podMark, stateText } from './node-views.ts'
 
 /** The kubelet's pod workers and probes. */
-const props = defineProps<{ machine: string }>()
+const props = defineProps<{ instance: InstanceChoice }>()
 const lab = useLab()
 const navigation = useNavigation()
-const id = computed(() => `kubelet@${props.machine}`)
-const podsTopic = useTopic(() => id.value, 'pods')
-const workersTopic = useTopic(() => id.value, 'workers')
-const probesTopic = useTopic(() => id.value, 'probes')
+const pods = useNodeTopics(props.instance, 'pods')
+const workerTopics = useNodeTopics(props.instance, 'workers')
+const probeTopics = useNodeTopics(props.instance, 'probes')
 
 interface Row {
+  readonly node: string
   readonly pod: KubeletPod
   readonly worker: WorkerView | undefined
 }
+/** Among all nodes, the pods that have restarted come first. */
 const rows = computed<readonly Row[]>(() => {
-  const workers = new Map((workersTopic.value.value ?? []).map((worker) => [worker.uid, worker]))
-  return (podsTopic.value.value ?? []).map((pod) => ({ pod, worker: workers.get(pod.uid) }))
+  const workers = new Map(workerTopics.views.flatMap(({ value }) => value).map((worker) => [worker.uid, worker]))
+  const all = pods.views.flatMap(({ node, value }) => value.map((pod) => ({ node, pod, worker: workers.get(pod.uid) })))
+  return props.instance.isAll ? all.sort((a, b) => Number(!a.pod.restarts) - Number(!b.pod.restarts)) : all
 })
-const probes = computed(() => probesTopic.value.value ?? [])
+const probes = computed(() =>
+  probeTopics.views.flatMap(({ node, value }) => value.map((probe) => ({ ...probe, node }))),
+)
+const note = computed(() => {
+  if (!props.instance.isAll) return 'One per pod; it starts and stops the containers'
+  const counts = perNodeText(pods.views, ({ value }) => value.reduce((sum, pod) => sum + (pod.restarts?.count ?? 0), 0))
+  return noteText(pods.gap, `Restarts: ${counts}`)
+})
 
-const columns: readonly DataColumn<Row>[] = [
+function restartText({ pod: { restarts } }: Row): string {
+  if (!restarts) return 'none'
+  return restarts.lastAt === undefined
+    ? countText(restarts.count)
+    : `${countText(restarts.count)}, last ${clockText(restarts.lastAt)}`
+}
+
+const ofOneNode: readonly DataColumn<Row>[] = [
   { title: 'Pod', text: ({ pod }) => `${pod.namespace}/${pod.name}`, mark: ({ pod }) => podMark(pod), grows: true },
   { title: 'Worker', text: ({ pod }) => pod.state, tone: () => 'quiet' },
   { title: 'Phase', text: ({ pod }) => pod.phase },
@@ -44,7 +64,18 @@ const columns: readonly DataColumn<Row>[] = [
   },
   { title: 'Last error', text: ({ worker }) => worker?.lastError ?? '', tone: () => 'failed' },
 ]
-const probeColumns: readonly DataColumn<ProbeView>[] = [
+const restartColumn: DataColumn<Row> = {
+  title: 'Restarts',
+  text: restartText,
+  sort: ({ pod }) => pod.restarts?.count ?? 0,
+  whole: true,
+}
+/** The node and the restarts take the room of a worker's details. */
+const ofAllNodes = withNodeColumn(
+  ofOneNode.filter(({ title }) => !['Worker', 'IP', 'Syncs'].includes(title)).toSpliced(1, 0, restartColumn),
+  true,
+)
+const probeColumns: readonly DataColumn<OnNode<ProbeView>>[] = [
   {
     title: 'Pod',
     text: (probe) => probe.pod,
@@ -60,16 +91,16 @@ const probeColumns: readonly DataColumn<ProbeView>[] = [
 
 <template>
   <NotRunning
-    v-if="!podsTopic.value.value"
+    v-if="pods.views.length === 0"
     name="kubelet"
-    :running="lab.process(id) !== undefined"
-    :state="podsTopic.state.value"
+    :running="lab.process(instance.processId ?? '') !== undefined"
+    :state="pods.state"
   />
   <template v-else>
-    <Panel title="Pod workers" note="One per pod; it starts and stops the containers" fill class="grow">
+    <Panel title="Pod workers" :note="note" fill class="grow">
       <DataTable
         label="Pod workers"
-        :columns="columns"
+        :columns="instance.isAll ? ofAllNodes : ofOneNode"
         :rows="rows"
         :object-of="({ pod }) => ({ group: '', kind: 'Pod', namespace: pod.namespace, name: pod.name })"
         :row-key="({ pod }) => pod.uid"
@@ -87,9 +118,9 @@ const probeColumns: readonly DataColumn<ProbeView>[] = [
     <Panel v-if="probes.length" title="Probes" fill class="probes">
       <DataTable
         label="Probes"
-        :columns="probeColumns"
+        :columns="withNodeColumn(probeColumns, instance.isAll)"
         :rows="probes"
-        :row-key="(probe) => `${probe.pod} ${probe.container} ${probe.type}`"
+        :row-key="(probe) => `${probe.node} ${probe.pod} ${probe.container} ${probe.type}`"
       />
     </Panel>
   </template>

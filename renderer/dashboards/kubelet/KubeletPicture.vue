@@ -24,7 +24,8 @@ import { useTally } from '../now/use-tally.ts'
 import { tense } from '../picture/tense.ts'
 import { usePlayback, type Playback } from '../picture/use-playback.ts'
 import { fitting } from '../picture/use-size.ts'
-import { isSystemLane,
+import {
+  isSystemLane,
   laneKey,
   laneStory,
   nodeText,

@@ -50,7 +50,7 @@ const useChosenNode = defineStore('chosen-node', () => ({
  * component worked on the subject, else the one with most of the user's pods. A held instance goes
  * before the last command's. The present is of all nodes, unless one was asked for.
  */
-export function useNodeInstance(component: NodeComponent, part: NodePart): NodeInstance {
+export function useNodeInstance(component: NodeComponent, part: NodePart, tabsOfAll: readonly string[]): NodeInstance {
   const navigation = useNavigation()
   const debug = useDebugger()
   const player = usePlayer()
@@ -91,6 +91,7 @@ export function useNodeInstance(component: NodeComponent, part: NodePart): NodeI
   const instance = useInstance(component, {
     routed,
     preferred: held,
+    tabsOfAll,
     opensOnAll: () => !isAboutOneNode(),
     followed: () => followed.value,
   })

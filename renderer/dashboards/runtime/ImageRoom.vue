@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { bytesText, counted } from '../../../main/text/number.ts'
+import { bytesText, counted, countText } from '../../../main/text/number.ts'
 import type { NodeUse } from '../../../preload/contract/topics/node-work.ts'
 import type { CriImage } from '../../../preload/contract/topics/node.ts'
 import MoreItems from '../../shared/design/MoreItems.vue'
@@ -10,7 +10,7 @@ import ShortName from '../picture/ShortName.vue'
 import { fitting } from '../picture/use-size.ts'
 import { imageLabels } from './runtime-story.ts'
 
-/** The room that images take: each one's on one node, or else each node's. The largest come first. */
+/** The room that images take: each one's on one node, or else each node's, beside its running containers. */
 const props = defineProps<{
   nodes: readonly NodeUse[]
   images: readonly CriImage[] | undefined
@@ -26,34 +26,45 @@ const lines = computed(() => {
     ? images.map(({ id, sizeBytes }, index) => ({
         name: labels[index]!,
         bytes: sizeBytes,
+        running: undefined,
         open: () => emit('image', id),
       }))
-    : nodes.map(({ name, imageBytes }) => ({
+    : nodes.map(({ name, imageBytes, containers }) => ({
         name,
+        running: containers.length,
         bytes: imageBytes,
         open: () => navigation.adjust({ on: name, path: [], tab: 'images' }),
       }))
-  return all.sort((a, b) => b.bytes - a.bytes)
+  return images ? all.sort((a, b) => b.bytes - a.bytes) : all
 })
 const shown = computed(() => {
   const rooms = fitting(props.height - 40, 24)
   return lines.value.slice(0, lines.value.length > rooms ? rooms - 1 : rooms)
 })
 const hidden = computed(() => lines.value.slice(shown.value.length))
+const lineText = ({ name, bytes, running }: (typeof lines.value)[number]): string =>
+  `${name}: ${running === undefined ? '' : `${counted(running, 'container')}, `}${bytesText(bytes)}`
 const total = (field: 'imageBytes' | 'diskBytes'): string =>
   bytesText(props.nodes.reduce((sum, node) => sum + node[field], 0))
 </script>
 
 <template>
   <div class="image-room" data-part="images">
-    <span class="heading">{{ images ? counted(images.length, 'image') : 'Images on each node' }}</span>
-    <span class="second" title="A layer that images share takes its room once on each node"
+    <span v-if="images" class="heading">{{ counted(images.length, 'image') }}</span>
+    <span v-else class="headings"
+      ><span class="heading">Running containers</span><span class="heading">Images</span></span
+    >
+    <span
+      class="second total"
+      :class="{ 'of-nodes': !images }"
+      title="A layer that images share takes its room once on each node"
       >{{ total('imageBytes') }} of {{ total('diskBytes') }} on disk</span
     >
-    <button v-for="({ name, bytes, open }, index) in shown" :key="index" class="line" @click="open">
+    <button v-for="({ name, bytes, running, open }, index) in shown" :key="index" class="line" @click="open">
       <ShortName :name="name" />
+      <span v-if="running !== undefined" class="running">{{ countText(running) }}</span>
       <MeterBar
-        v-if="!images || width > 320"
+        v-else-if="width > 320"
         :label="bytesText(bytes)"
         :used="bytes"
         :total="lines[0]!.bytes"
@@ -61,11 +72,7 @@ const total = (field: 'imageBytes' | 'diskBytes'): string =>
       />
       <span class="second">{{ bytesText(bytes) }}</span>
     </button>
-    <MoreItems
-      :count="hidden.length"
-      :label="images ? 'Other images' : 'Images on other nodes'"
-      :items="hidden.map(({ name, bytes }) => `${name}: ${bytesText(bytes)}`)"
-    />
+    <MoreItems :count="hidden.length" :label="images ? 'Other images' : 'Other nodes'" :items="hidden.map(lineText)" />
   </div>
 </template>
 
@@ -80,6 +87,18 @@ const total = (field: 'imageBytes' | 'diskBytes'): string =>
 }
 .image-room > * {
   grid-column: 1 / -1;
+}
+.headings {
+  display: grid;
+  grid-template-columns: subgrid;
+  text-align: right;
+}
+.headings > :first-child {
+  grid-column: 1 / 3;
+}
+.running,
+.total.of-nodes {
+  text-align: right;
 }
 .line {
   display: grid;

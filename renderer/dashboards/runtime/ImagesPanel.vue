@@ -5,11 +5,24 @@ import type { DataColumn } from '../../shared/design/data-table.ts'
 import DataTable from '../../shared/design/DataTable.vue'
 import Panel from '../../shared/design/Panel.vue'
 import { bytesText, counted } from '../../../main/text/number.ts'
+import { clockText } from '../../../main/text/time.ts'
+import type { InstanceChoice } from '../frame/use-instance.ts'
+import { noteText, withNodeColumn, type OnNode } from '../node/node-tables.ts'
+import { useNodeTopics } from '../node/use-node-topics.ts'
 
-/** A node's images; choosing one shows its layers. */
-const props = defineProps<{ images: readonly CriImage[] }>()
-const chosenId = defineModel<string | undefined>()
-const chosen = computed(() => props.images.find(({ id }) => id === chosenId.value))
+type Row = OnNode<CriImage>
+
+/** The images of one node or of all, with the last pulled first. Choosing one shows its layers. */
+const props = defineProps<{ instance: InstanceChoice }>()
+const chosenKey = defineModel<string | undefined>()
+const topics = useNodeTopics(props.instance, 'cri')
+const keyOf = ({ node, id }: Row): string => `${node} ${id}`
+const images = computed(() =>
+  topics.views
+    .flatMap(({ node, value }) => value.images.map((image) => ({ ...image, node })))
+    .sort((a, b) => (b.pulledAt ?? 0) - (a.pulledAt ?? 0)),
+)
+const chosen = computed(() => images.value.find((image) => keyOf(image) === chosenKey.value))
 const layers = computed(() => chosen.value?.layers.map((layer, index) => ({ ...layer, index })) ?? [])
 const nameOf = (image: CriImage): string => image.repoTags[0] ?? image.id.slice(0, 19)
 
@@ -20,8 +33,14 @@ const origins: Readonly<Record<CriImage['origin'], string>> = {
   imported: 'Imported',
   placeholder: 'Placeholder',
 }
-const imageColumns: readonly DataColumn<CriImage>[] = [
+const imageColumns: readonly DataColumn<Row>[] = [
   { title: 'Image', text: nameOf, grows: true },
+  {
+    title: 'Last pulled',
+    hint: 'An image without a time came with the node, or was imported',
+    text: ({ pulledAt }) => (pulledAt === undefined ? '–' : clockText(pulledAt)),
+    sort: ({ pulledAt }) => pulledAt ?? 0,
+  },
   { title: 'Origin', text: ({ origin }) => origins[origin], tone: () => 'quiet' },
   { title: 'Size', text: ({ sizeBytes }) => bytesText(sizeBytes), sort: ({ sizeBytes }) => sizeBytes, align: 'right' },
 ]
@@ -39,16 +58,16 @@ const layerColumns: readonly DataColumn<CriLayer & { readonly index: number }>[]
 
 <template>
   <Panel v-if="chosen" title="Layers" :note="nameOf(chosen)" fill>
-    <template #tools><button class="button" @click="chosenId = undefined">All images</button></template>
+    <template #tools><button class="button" @click="chosenKey = undefined">All images</button></template>
     <DataTable label="Layers" :columns="layerColumns" :rows="layers" :row-key="({ index }) => String(index)" />
   </Panel>
-  <Panel v-else title="Images" :note="String(images.length)" fill>
+  <Panel v-else title="Images" :note="noteText(topics.gap, String(images.length))" fill>
     <DataTable
       label="Images"
-      :columns="imageColumns"
+      :columns="withNodeColumn(imageColumns, instance.isAll)"
       :rows="images"
-      :row-key="({ id }) => id"
-      @choose="({ id }) => (chosenId = id)"
+      :row-key="keyOf"
+      @choose="(image) => (chosenKey = keyOf(image))"
     />
   </Panel>
 </template>

@@ -22,9 +22,7 @@ const shown = computed(() =>
 )
 const hidden = computed(() => all.value.filter((sandbox) => !shown.value.includes(sandbox)))
 const restText = computed(() =>
-  hidden.value.every(({ pod }) => isSystemPod(pod))
-    ? `+ ${counted(hidden.value.length, 'system pod')}`
-    : undefined,
+  hidden.value.every(({ pod }) => isSystemPod(pod)) ? `+ ${counted(hidden.value.length, 'system pod')}` : undefined,
 )
 </script>
 

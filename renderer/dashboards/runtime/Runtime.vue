@@ -15,8 +15,12 @@ import { tabs } from './view.ts'
 
 const navigation = useNavigation()
 const part = usePart('runtime', ['cri-call'], 10)
-const { instance, machine, isTaught } = useNodeInstance('runtime', useWorkNode(part))
-const { value: view, state } = useTopic(() => (instance.isAll ? undefined : instance.processId), 'cri')
+const { instance, machine, isTaught } = useNodeInstance('runtime', useWorkNode(part), ['containers', 'calls', 'images'])
+const { value: view, state } = useTopic(
+  () => (instance.isAll || instance.tabOffersAll ? undefined : instance.processId),
+  'cri',
+)
+/** The node and the ID of the image whose layers are shown. */
 const imageId = useChoice(() => machine.value)
 /** The pod that the user opened. It is kept with its node, since a choice among all nodes also changes the route. */
 const opened = shallowRef<{ readonly pod: string; readonly node: string }>()
@@ -39,7 +43,7 @@ function openPod(pod: string, node: string): void {
 }
 
 function showImage(id: string | undefined): void {
-  imageId.value = id
+  imageId.value = id && `${machine.value} ${id}`
   navigation.adjust({ tab: 'images' })
 }
 </script>
@@ -59,10 +63,10 @@ function showImage(id: string | undefined): void {
       :down="instance.chosen?.state === 'down'"
       @image="showImage"
     />
-    <template #containers><RuntimePanel v-if="view" :view="view" table="containers" /></template>
-    <template #calls><RuntimePanel v-if="view" :view="view" table="calls" /></template>
+    <template #containers><RuntimePanel :instance="instance" table="containers" /></template>
+    <template #calls><RuntimePanel :instance="instance" table="calls" /></template>
     <template #images
-      ><ImagesPanel v-model="imageId" :images="view?.images ?? []" style="flex: 1; min-height: 200px"
+      ><ImagesPanel v-model="imageId" :instance="instance" style="flex: 1; min-height: 200px"
     /></template>
   </ComponentDashboard>
 </template>

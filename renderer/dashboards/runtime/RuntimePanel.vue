@@ -1,29 +1,50 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { CallRecord, CriContainer, CriView } from '../../../preload/contract/topics/node.ts'
+import type { CallRecord, CriContainer } from '../../../preload/contract/topics/node.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import type { DataColumn } from '../../shared/design/data-table.ts'
 import DataTable from '../../shared/design/DataTable.vue'
 import Panel from '../../shared/design/Panel.vue'
 import { bytesText, countText, counted } from '../../../main/text/number.ts'
 import { clockText, durationText } from '../../../main/text/time.ts'
+import type { InstanceChoice } from '../frame/use-instance.ts'
+import { noteText, perNodeText, withNodeColumn, type OnNode } from '../node/node-tables.ts'
+import { useNodeTopics } from '../node/use-node-topics.ts'
 import { containerMark } from './runtime-story.ts'
 
 /** The table of the runtime's containers, or of the calls that it received. */
-const props = defineProps<{ view: CriView; table: 'containers' | 'calls' }>()
+const props = defineProps<{ instance: InstanceChoice; table: 'containers' | 'calls' }>()
 const navigation = useNavigation()
+const topics = useNodeTopics(props.instance, 'cri')
 
-interface ContainerRow extends CriContainer {
+interface ContainerRow extends OnNode<CriContainer> {
   readonly pod: string
   readonly ip: string
 }
-const rows = computed<readonly ContainerRow[]>(() => {
-  const sandboxes = new Map(props.view.sandboxes.map((sandbox) => [sandbox.id, sandbox]))
-  return props.view.containers.map((container) => ({
-    ...container,
-    pod: sandboxes.get(container.sandboxId)?.pod ?? '',
-    ip: sandboxes.get(container.sandboxId)?.ips.join(', ') ?? '',
-  }))
+const rows = computed<readonly ContainerRow[]>(() =>
+  topics.views.flatMap(({ node, value }) => {
+    const sandboxes = new Map(value.sandboxes.map((sandbox) => [sandbox.id, sandbox]))
+    return value.containers.map((container) => ({
+      ...container,
+      node,
+      pod: sandboxes.get(container.sandboxId)?.pod ?? '',
+      ip: sandboxes.get(container.sandboxId)?.ips.join(', ') ?? '',
+    }))
+  }),
+)
+const containersNote = computed(() => {
+  const { sandboxes, identity } = topics.views[0]!.value
+  if (!props.instance.isAll) return `${counted(sandboxes.length, 'sandbox', 'sandboxes')} · ${identity}`
+  const counts = perNodeText(
+    topics.views,
+    ({ value }) => value.containers.filter(({ state }) => state === 'running').length,
+  )
+  return noteText(topics.gap, `Running: ${counts}`)
+})
+const callsNote = computed(() => {
+  const sum = (field: 'total' | 'failed'): string =>
+    countText(topics.views.reduce((all, { value }) => all + value[field], 0))
+  return noteText(topics.gap, `${sum('total')} total, ${sum('failed')} failed`)
 })
 const containerColumns: readonly DataColumn<ContainerRow>[] = [
   {
@@ -46,7 +67,7 @@ const containerColumns: readonly DataColumn<ContainerRow>[] = [
     align: 'right',
   },
 ]
-interface CallRow extends CallRecord {
+interface CallRow extends OnNode<CallRecord> {
   readonly key: string
   readonly count: number
 }
@@ -65,8 +86,9 @@ const callColumns: readonly DataColumn<CallRow>[] = [
 /** Newest first. Probes and retries repeat a call, which is then one row. */
 const calls = computed(() => {
   const byKey = new Map<string, CallRow>()
-  for (const call of props.view.calls.toReversed()) {
-    const key = [call.method, call.pod, call.about, call.client, call.error].join('\n')
+  const all = topics.views.flatMap(({ node, value }) => value.calls.map((call) => ({ ...call, node })))
+  for (const call of all.reverse().sort((a, b) => b.time - a.time)) {
+    const key = [call.node, call.method, call.pod, call.about, call.client, call.error].join('\n')
     const newer = byKey.get(key)
     byKey.set(key, { ...(newer ?? call), key, count: (newer?.count ?? 0) + 1 })
   }
@@ -80,24 +102,25 @@ function openPod(row: ContainerRow): void {
 </script>
 
 <template>
-  <Panel
-    v-if="table === 'containers'"
-    title="Containers"
-    :note="`${counted(view.sandboxes.length, 'sandbox', 'sandboxes')} · ${view.identity}`"
-    fill
-    class="grow"
-  >
-    <DataTable
-      label="Containers"
-      :columns="containerColumns"
-      :rows="rows"
-      :row-key="(row) => row.id"
-      @choose="openPod"
-    />
-  </Panel>
-  <Panel v-else class="grow" title="CRI calls" :note="`${countText(view.total)} total, ${view.failed} failed`" fill
-    ><DataTable label="CRI calls" :columns="callColumns" :rows="calls" :row-key="(row) => row.key"
-  /></Panel>
+  <template v-if="topics.views.length > 0">
+    <Panel v-if="table === 'containers'" title="Containers" :note="containersNote" fill class="grow">
+      <DataTable
+        label="Containers"
+        :columns="withNodeColumn(containerColumns, instance.isAll)"
+        :rows="rows"
+        :row-key="(row) => row.id"
+        @choose="openPod"
+      />
+    </Panel>
+    <Panel v-else class="grow" title="CRI calls" :note="callsNote" fill>
+      <DataTable
+        label="CRI calls"
+        :columns="withNodeColumn(callColumns, instance.isAll)"
+        :rows="calls"
+        :row-key="(row) => row.key"
+      />
+    </Panel>
+  </template>
 </template>
 
 <style scoped>

@@ -16,7 +16,12 @@ test('an add-on’s pods and Services are the system’s, and their neighbours a
     learnSystemNames('Pod', () => pods.value)
     learnSystemNames('Service', () => [addon('Service', 'registry')])
   })
-  const ofSystem = ['registry/registry-proxy-vb62n', 'registry/registry-proxy-862ct', 'registry/registry-proxy', 'kube-system/etcd']
+  const ofSystem = [
+    'registry/registry-proxy-vb62n',
+    'registry/registry-proxy-862ct',
+    'registry/registry-proxy',
+    'kube-system/etcd',
+  ]
   expect([...ofSystem, 'registry/mine', 'shop/registry-proxy-vb62n', 'worker-1'].filter(isSystemPod)).toEqual(ofSystem)
   const services = ['registry/registry:http', 'default/kubernetes:https', 'kube-system/kube-dns']
   expect([...services, 'registry/registry-proxy', 'default/web'].filter(isSystemService)).toEqual(services)

@@ -18,7 +18,9 @@ const nameOf = (kind: Kind, key: string): string => (kind === 'Pod' ? workloadOf
 
 function isSystemKey(kind: Kind, key: string): boolean {
   const [namespace = '', name = ''] = key.split('/')
-  return isSystem({ apiVersion: 'v1', kind, metadata: { namespace, name } }) || labelled[kind].value.has(nameOf(kind, key))
+  return (
+    isSystem({ apiVersion: 'v1', kind, metadata: { namespace, name } }) || labelled[kind].value.has(nameOf(kind, key))
+  )
 }
 
 /** `key` is `namespace/name`, of a pod or of its workload. */
@@ -31,6 +33,12 @@ export const isSystemService = (name: string): boolean => isSystemKey('Service',
 export function learnSystemNames(kind: Kind, objects: () => readonly ApiObject[]): void {
   // As text, the names notify the pictures only when they differ.
   const names = (): string =>
-    [...new Set(objects().filter(isSystem).map((object) => nameOf(kind, keyOf(object))))].join(' ')
+    [
+      ...new Set(
+        objects()
+          .filter(isSystem)
+          .map((object) => nameOf(kind, keyOf(object))),
+      ),
+    ].join(' ')
   watch(names, (text) => (labelled[kind].value = new Set(text.match(/\S+/g))), { immediate: true })
 }

@@ -212,3 +212,19 @@ test('tabs and the node pageâ€™s routes show resources, CRI calls and a Serviceâ
   await go('nodes/worker-1/runtime')
   await page.waitForURL(/#\/runtime\?on=worker-1$/)
 })
+
+test('a tab keeps all nodes chosen, and answers for each', async () => {
+  const instance = named('combobox', 'Instance')
+  for (const [view, tab, panel, answer] of [
+    ['nodes', 'Pods', 'Pod workers', /Restarts: \w+ on controlplane, \w+ on worker-1/],
+    ['runtime', 'Containers', 'Containers', /Running: \d+ on controlplane, \d+ on worker-1/],
+    ['kube-proxy', 'Rules', 'Syncs', /controlplane\s*\d+.*worker-1\s*\d+/s],
+  ] as const) {
+    await go(view)
+    await switchSide(page, 'Now').click()
+    await instance.selectOption('all')
+    await openTab(page, tab)
+    await named('region', panel).filter({ hasText: answer }).waitFor()
+    expect(await instance.inputValue()).toBe('all')
+  }
+})

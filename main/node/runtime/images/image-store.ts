@@ -9,6 +9,7 @@ interface StoredImage {
   readonly imported: boolean
   readonly tags: Set<string>
   readonly digests: Set<string>
+  pulledAt?: number
 }
 
 /** The images on one node, and the layers that they share. */
@@ -80,6 +81,12 @@ export class ImageStore {
     this.onChange?.()
   }
 
+  addPulled(manifest: ImageManifest, name: string, time: number): void {
+    this.add(manifest, name)
+    this.#images.get(manifest.id)!.pulledAt = time
+    this.#details.clear()
+  }
+
   /** Finds an image by tag, digest, ID or ID prefix (`sha256:` is optional). */
   find(image: string): ImageManifest | undefined {
     return this.#find(image)?.manifest
@@ -108,6 +115,7 @@ export class ImageStore {
     const detail = this.#details.get(stored) ?? {
       ...statusOf(stored),
       origin: originOf(stored),
+      ...(stored.pulledAt !== undefined && { pulledAt: stored.pulledAt }),
       layers: stored.manifest.layers.map(({ digest, sizeBytes, entries }) => ({
         digest,
         sizeBytes,

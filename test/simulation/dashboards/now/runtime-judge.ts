@@ -84,6 +84,14 @@ export const judge: NowJudge = {
         )
         check(`the containers on ${where}`, Object.fromEntries(drawn), Object.fromEntries(lines))
         check(
+          `the running containers on ${where}`,
+          use.nodes.map(({ name, containers }) => [name, containers.length]),
+          on.map((node) => [
+            node,
+            [...known].filter(([{ state }, place]) => place.node === node && state === 'running').length,
+          ]),
+        )
+        check(
           `the images on ${where}`,
           use.nodes.map(({ name, imageBytes }) => [name, imageBytes]),
           on.map((node) => {
