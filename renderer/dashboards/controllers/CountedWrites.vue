@@ -6,8 +6,8 @@ import { isGap, periodText } from '../now/counts.ts'
 import { describeWrite } from './loop-figures.ts'
 import type { LastMinute } from './use-last-minute.ts'
 
-/** What one controller wrote in the last minute. `rows` is how many lines fit. */
-const props = defineProps<{ minute: LastMinute; controller: string; rows: number }>()
+/** What one controller wrote in the last minute. */
+const props = defineProps<{ minute: LastMinute; controller: string }>()
 const period = computed(() =>
   props.minute.view && !isGap(props.minute.view) ? periodText(props.minute.view) : undefined,
 )
@@ -18,7 +18,6 @@ const failures = computed(() =>
     { group: loop.value?.outdated, word: 'out of date', tone: 'second' },
   ].filter(({ group }) => group?.count),
 )
-const actions = computed(() => loop.value?.actions.slice(0, Math.max(0, props.rows - 1 - failures.value.length)) ?? [])
 </script>
 
 <template>
@@ -41,6 +40,5 @@ const actions = computed(() => loop.value?.actions.slice(0, Math.max(0, props.ro
       :describe="describeWrite"
     />
     <span class="second">{{ period }}</span>
-    <span v-for="action in actions" :key="action" class="tile clip" :title="action">{{ action }}</span>
   </template>
 </template>

@@ -160,7 +160,7 @@ const moment = computed(() => {
       <h3 class="heading"><i class="step">4</i>Write</h3>
       <div class="body" :class="{ later: !playback.reached(3) }" data-anchor="write">
         <p v-if="reconcile?.error" class="tile broken selectable failure" tabindex="0">{{ reconcile.error }}</p>
-        <CountedWrites v-else-if="minute" :minute="minute" :controller="controller" :rows="rows" />
+        <CountedWrites v-else-if="minute" :minute="minute" :controller="controller" />
         <span v-else-if="!writes" class="tile missing">{{
           reconcile || hold ? 'No write' : 'No reconcile shown'
         }}</span>

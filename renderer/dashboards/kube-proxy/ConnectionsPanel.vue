@@ -67,7 +67,7 @@ const columns: readonly DataColumn<Connection>[] = [
   >
     <DataTable
       label="Connections"
-      :columns="withNodeColumn(columns, machine === undefined)"
+      :columns="withNodeColumn(columns, machine === undefined, ['Time'])"
       :rows="rows"
       :row-key="({ key }) => key"
       @choose="(record) => $emit('choose', record)"

@@ -70,11 +70,7 @@ const restartColumn: DataColumn<Row> = {
   sort: ({ pod }) => pod.restarts?.count ?? 0,
   whole: true,
 }
-/** The node and the restarts take the room of a worker's details. */
-const ofAllNodes = withNodeColumn(
-  ofOneNode.filter(({ title }) => !['Worker', 'IP', 'Syncs'].includes(title)).toSpliced(1, 0, restartColumn),
-  true,
-)
+const ofAllNodes = withNodeColumn(ofOneNode.toSpliced(1, 0, restartColumn), true, ['Worker', 'Phase', 'IP', 'Syncs'])
 const probeColumns: readonly DataColumn<OnNode<ProbeView>>[] = [
   {
     title: 'Pod',

@@ -4,11 +4,18 @@ import type { DataColumn } from '../../shared/design/data-table.ts'
 
 export type OnNode<Row> = Row & { readonly node: string }
 
-/** Adds the column that names the node, if the rows are of all nodes. */
-export const withNodeColumn = <Row extends OnNode<object>>(
+/** Adds the column that names the node, if the rows are of all nodes. It takes the room of the columns titled `details`. */
+export function withNodeColumn<Row extends OnNode<object>>(
   columns: readonly DataColumn<Row>[],
   isAll: boolean,
-): readonly DataColumn<Row>[] => (isAll ? [{ title: 'Node', text: ({ node }) => node }, ...columns] : columns)
+  details: readonly string[] = [],
+): readonly DataColumn<Row>[] {
+  if (!isAll) return columns
+  return [
+    { title: 'Node', text: ({ node }) => node, whole: true },
+    ...columns.filter(({ title }) => !details.includes(title)),
+  ]
+}
 
 /** `3 on worker-1, none on worker-2`. */
 export const perNodeText = <View extends OnNode<object>>(

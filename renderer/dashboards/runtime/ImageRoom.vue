@@ -49,15 +49,12 @@ const total = (field: 'imageBytes' | 'diskBytes'): string =>
 </script>
 
 <template>
-  <div class="image-room" data-part="images">
+  <div class="image-room" :class="{ 'of-nodes': !images }" data-part="images">
     <span v-if="images" class="heading">{{ counted(images.length, 'image') }}</span>
     <span v-else class="headings"
       ><span class="heading">Running containers</span><span class="heading">Images</span></span
     >
-    <span
-      class="second total"
-      :class="{ 'of-nodes': !images }"
-      title="A layer that images share takes its room once on each node"
+    <span class="second total" title="A layer that images share takes its room once on each node"
       >{{ total('imageBytes') }} of {{ total('diskBytes') }} on disk</span
     >
     <button v-for="({ name, bytes, running, open }, index) in shown" :key="index" class="line" @click="open">
@@ -88,6 +85,9 @@ const total = (field: 'imageBytes' | 'diskBytes'): string =>
 .image-room > * {
   grid-column: 1 / -1;
 }
+.of-nodes {
+  grid-template-columns: minmax(0, 1fr) max-content max-content;
+}
 .headings {
   display: grid;
   grid-template-columns: subgrid;
@@ -97,7 +97,7 @@ const total = (field: 'imageBytes' | 'diskBytes'): string =>
   grid-column: 1 / 3;
 }
 .running,
-.total.of-nodes {
+.of-nodes .total {
   text-align: right;
 }
 .line {

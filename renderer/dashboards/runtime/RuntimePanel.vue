@@ -106,7 +106,7 @@ function openPod(row: ContainerRow): void {
     <Panel v-if="table === 'containers'" title="Containers" :note="containersNote" fill class="grow">
       <DataTable
         label="Containers"
-        :columns="withNodeColumn(containerColumns, instance.isAll)"
+        :columns="withNodeColumn(containerColumns, instance.isAll, ['Attempt', 'Image'])"
         :rows="rows"
         :row-key="(row) => row.id"
         @choose="openPod"
