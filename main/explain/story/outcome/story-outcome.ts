@@ -30,7 +30,7 @@ import { podChangesOf, type PodChanges } from './pod-changes.ts'
 import { repairOf, type Repair } from './repairs.ts'
 import { reversalOf } from './reversal.ts'
 import { unaffectedText } from './unaffected.ts'
-import { stuckFamilies, stuckObject, unrelatedTest } from './unrelated.ts'
+import { stuckFamilies, stuckObject, unrelatedTest, type StuckInput } from './unrelated.ts'
 import { verdictOf, type StoryVerdict } from './verdict.ts'
 
 const watchedMax = 300
@@ -191,6 +191,17 @@ function watchedObjects({ unsettled, remaining }: ObjectStates, stuck: ReadonlyS
     .slice(0, watchedMax)
 }
 
+/** The fix for another workload's problem would not let a blocked command go on. */
+function findingOf(findings: readonly Finding[], input: StuckInput): Finding | undefined {
+  const { verdict, familyOf } = input
+  if (verdict.type === 'blocked') {
+    const blocking = stuckFamilies(input)
+    return findings.find(({ object }) => object && blocking.has(familyOf(object)))
+  }
+  const stuck = stuckObject(verdict)
+  return findings.find(({ object }) => stuck && object === stuck) ?? findings[0]
+}
+
 export function storyOutcomeOf(input: OutcomeInput): StoryOutcome {
   const { history, events, command, at, snapshots } = input
   const familyOf = familyLookup(history.store)
@@ -215,8 +226,7 @@ export function storyOutcomeOf(input: OutcomeInput): StoryOutcome {
   const findings = allFindings.filter(({ hasEnded }) => !hasEnded || !(outage.restart ?? outage.election))
 
   const verdict = verdictOf({ ...states, command, isRunning, events, findings, snapshots: diagnosable })
-  const stuck = stuckObject(verdict)
-  const finding = findings.find(({ object }) => stuck && object === stuck) ?? findings[0]
+  const finding = findingOf(findings, { verdict, events, familyOf })
   const healthy = [...objects, ...objectsOf(results).filter(isSystemPod)].filter(
     (object) => !open.has(object) && !findings.some((each) => each.object === object),
   )

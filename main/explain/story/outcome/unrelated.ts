@@ -22,12 +22,14 @@ export interface UnrelatedInput {
   readonly familyOf: (object: ObjectKey) => ObjectKey
 }
 
+export type StuckInput = Pick<UnrelatedInput, 'verdict' | 'events' | 'familyOf'>
+
 /** Returns the object that the story waits for, or that has failed. */
 export const stuckObject = (verdict: StoryVerdict): ObjectKey | undefined =>
   verdict.type === 'waiting' || verdict.type === 'lost' ? verdict.entry.object : undefined
 
 /** Returns the top owners of the objects that are stuck, or that a refused request was about. */
-export function stuckFamilies({ verdict, events, familyOf }: UnrelatedInput): Set<ObjectKey> {
+export function stuckFamilies({ verdict, events, familyOf }: StuckInput): Set<ObjectKey> {
   const refusal = verdict.type === 'blocked' || verdict.type === 'refused' ? openRefusal(events) : undefined
   const objects = [stuckObject(verdict), ...(refusal?.about ?? [])]
   return new Set(objects.flatMap((object) => (object ? familyOf(object) : [])))

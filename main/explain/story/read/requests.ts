@@ -36,9 +36,10 @@ export function readRequests(records: readonly StoredRecord[]): Observation[] {
     !isRead(each) && codeOf(each) === 200 && each.request.writes.length === 0 && !each.request.isRelayed
   const hasWrites = main.some(({ request }) => request.writes.length > 0)
   const deferred = new Set(all.filter((each) => codeOf(each) === 429).map(({ request }) => request.span.name))
-  return [...main.filter((each) => !hasWrites || !isIdle(each)), ...told].flatMap((sent) =>
-    readRequest(sent, codeOf(sent) < 400 && deferred.has(sent.request.span.name)),
-  )
+  const isRetry = (each: UserRequest): boolean => deferred.has(each.request.span.name) && codeOf(each) < 400
+  // A retry that has no answer yet is most likely refused again.
+  const isTold = (each: UserRequest): boolean => !(hasWrites && isIdle(each)) && !(isRetry(each) && codeOf(each) === 0)
+  return [...main.filter(isTold), ...told].flatMap((sent) => readRequest(sent, isRetry(sent)))
 }
 
 function requestedAct(span: Span, isRetry: boolean): Act {
