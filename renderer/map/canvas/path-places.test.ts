@@ -17,7 +17,7 @@ const layoutOf = (workers, width, height = 440) =>
     hasProvider: true,
   })
 const sizes = [1, 2, 3].flatMap((workers) =>
-  [912, 1274].flatMap((width) => [320, 380, 440].map((height) => [workers, width, height])),
+  [912, 1274, 1330].flatMap((width) => [320, 380, 440].map((height) => [workers, width, height])),
 )
 
 test.each(sizes)('%i workers in %i × %i px: the numbers cover no other, and no component', (workers, width, height) => {
@@ -29,12 +29,11 @@ test.each(sizes)('%i workers in %i × %i px: the numbers cover no other, and no 
       expect(Math.hypot(a.x - b.x, a.y - b.y), `${a.number} and ${b.number}`).toBeGreaterThanOrEqual(22)
   for (const { number, x, y } of places) {
     const bodies = layout.bodies.filter((body) => Math.hypot(x - body.x, y - body.y) < body.radius + 11)
-    const agents = layout.machines
-      .flatMap((machine) => machine.agents)
-      .filter(({ rect }) => {
-        const dx = Math.max(rect.x - x, 0, x - rect.x - rect.width)
-        return Math.hypot(dx, Math.max(rect.y - y, 0, y - rect.y - rect.height)) < 11
-      })
+    const labels = layout.bodies.flatMap(({ name, label }) => (label ? { name, rect: label } : []))
+    const agents = [...labels, ...layout.machines.flatMap((machine) => machine.agents)].filter(({ rect }) => {
+      const dx = Math.max(rect.x - x, 0, x - rect.x - rect.width)
+      return Math.hypot(dx, Math.max(rect.y - y, 0, y - rect.y - rect.height)) < 11
+    })
     expect(
       [...bodies, ...agents].map(({ name }) => name),
       `under ${number}`,

@@ -53,6 +53,7 @@ function isClear(point: Point, { bodies, machines }: MapLayout, numbers: readonl
   return (
     numbers.every((other) => distance(point, other) >= 2 * radius) &&
     bodies.every((body) => distance(point, body) >= body.radius + radius) &&
+    bodies.every(({ label }) => !label || distanceTo(label) >= radius) &&
     machines.every(({ agents }) => agents.every(({ rect }) => distanceTo(rect) >= radius))
   )
 }
