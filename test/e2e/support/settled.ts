@@ -17,8 +17,7 @@ function requestsOf(page: Page): Set<Request> {
 }
 
 /** Runs in the page. Resolves with what is still under way, or with '' after several frames without a change. */
-async function unsettledPart(selector: string): Promise<string> {
-  const steadyFrames = 10
+async function unsettledPart([selector, steadyFrames]: readonly [string, number]): Promise<string> {
   const all = (inner: string): Element[] => [...document.querySelectorAll(`:is(${selector})${inner}`)]
   const shape = (): string =>
     JSON.stringify([all(' *').length, [...all(''), ...all(' figure > *')].map((each) => each.getBoundingClientRect())])
@@ -30,7 +29,7 @@ async function unsettledPart(selector: string): Promise<string> {
 }
 
 /** Waits until the view, its captions, the inspector and an open menu have loaded, and their layout stands still. */
-export async function settled(page: Page): Promise<void> {
+export async function settled(page: Page, steadyFrames = 10): Promise<void> {
   const requests = requestsOf(page)
   let part = ''
   await until(
@@ -38,7 +37,9 @@ export async function settled(page: Page): Promise<void> {
     60_000,
     async () => {
       const [request] = requests
-      part = request ? `${request.url()} loads` : await page.evaluate(unsettledPart, shownParts)
+      part = request
+        ? `${request.url()} loads`
+        : await page.evaluate(unsettledPart, [shownParts, steadyFrames] as const)
       return part === '' && requests.size === 0
     },
   )

@@ -8,6 +8,7 @@ import { settled } from '../../support/settled.ts'
 import { fitLabs } from './labs.ts'
 import { measureFit, type Miss } from './measure.ts'
 import { play, visitPlaces } from './places.ts'
+import { resizerOf } from './resizer.ts'
 
 const {
   FIT_SEED = '1',
@@ -27,7 +28,10 @@ const random = new Random(Number(FIT_SEED))
 const between = (side: 'width' | 'height'): number => smallest[side] + random.below(largest[side] - smallest[side] + 1)
 const sizes = Array.from({ length: Number(FIT_SIZES) }, (_, index) =>
   index === 0 ? smallest : { width: between('width'), height: between('height') },
-)
+).sort((a, b) => a.width - b.width)
+
+/** A part measures itself in the frame after a resize, and its children may then do the same. */
+const resizeFrames = 4
 
 /** Enough to overfill the Labs dialog. */
 const storedLabs = ['payments-staging-eu-west', 'payments-production-eu-west', 'cka-practice', 'upgrade-rehearsal']
@@ -50,6 +54,11 @@ test.each(FIT_LABS.split(','))('every view fits any window in the lab %s', async
   page.setDefaultTimeout(120_000)
   await page.goto(lab.facts.window!)
   await page.getByRole('main').waitFor()
+  // The judge leaves out the terminal's rows, which would be drawn again at each size.
+  await page.addStyleTag({ content: '.xterm-rows { content-visibility: hidden }' })
+  const resizer = await resizerOf(page)
+  // It is sent once, so that it is compiled once.
+  const inPage = await page.evaluateHandle<{ measureFit: typeof measureFit }>(`({ measureFit: ${String(measureFit)} })`)
 
   /** The misses of one kind in one part of the page share a line, which quotes the first. */
   const found = new Map<string, { line: string; sizes: Set<string> }>()
@@ -59,11 +68,13 @@ test.each(FIT_LABS.split(','))('every view fits any window in the lab %s', async
     // The last click may have left the pointer on something that shows a tip.
     await page.mouse.move(0, 0)
     const keyOf = ({ kind, where }: Miss): string => `${place.split(/[ ,?]/)[0]} ${kind} ${where}`
+    await settled(page)
     // The smallest size comes last, so that the next place opens in it.
     for (const size of sizes.toReversed()) {
-      await page.setViewportSize(size)
-      await settled(page)
-      const misses = await page.evaluate(measureFit)
+      await resizer.layOut(size)
+      await settled(page, resizeFrames)
+      expect(await page.evaluate(() => ({ width: innerWidth, height: innerHeight }))).toEqual(size)
+      const misses = await inPage.evaluate((own) => own.measureFit())
       const sizeText = `${size.width}×${size.height}`
       const fresh = misses.filter((miss) => {
         const known = found.get(keyOf(miss))
@@ -73,11 +84,13 @@ test.each(FIT_LABS.split(','))('every view fits any window in the lab %s', async
       })
       // A long run shows its misses as it goes.
       for (const miss of fresh) process.stdout.write(`${name} ${sizeText} ${found.get(keyOf(miss))!.line}\n`)
-      if (ORRERY_SCREENSHOTS && fresh.length > 0)
-        await page.screenshot({
-          path: join(ORRERY_SCREENSHOTS, `${`${name} ${place} ${sizeText}`.replace(/\W+/g, '-')}.png`),
-        })
+      if (!ORRERY_SCREENSHOTS || fresh.length === 0) continue
+      await resizer.show(size)
+      await page.screenshot({
+        path: join(ORRERY_SCREENSHOTS, `${`${name} ${place} ${sizeText}`.replace(/\W+/g, '-')}.png`),
+      })
     }
+    await resizer.show(smallest)
   }
   await visitPlaces({ page, bridge, lab: fitLab, wants, judge })
 
