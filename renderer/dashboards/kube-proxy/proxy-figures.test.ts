@@ -11,12 +11,12 @@ const row = (name: string, verdict: string, count: number, client = 'worker-1') 
 
 test('the refusals of the system’s Services count only while their rule still refuses', () => {
   const rows = [
-    row('registry/registry:http', 'refused', 5),
+    row('kube-system/registry:http', 'refused', 5),
     row('shop/web', 'refused', 2),
     row('shop/web', 'passed', 7),
   ]
   const totals = (endpointCount: number) =>
-    totalsOf(ruleLines([rule('registry/registry:http', endpointCount)], rows, ['registry/registry']))
+    totalsOf(ruleLines([rule('kube-system/registry:http', endpointCount)], rows))
   expect(totals(1)).toEqual({ passed: 7, stopped: 2 })
   expect(totals(0)).toEqual({ passed: 7, stopped: 7 })
 })

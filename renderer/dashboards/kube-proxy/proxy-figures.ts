@@ -20,19 +20,15 @@ export interface RuleLine extends TrafficLine<ConnectionLabel> {
 const nameOfKey = (key: string): string => key.split(' ')[0]!
 const hasPassed = ({ labels }: ConnectionRow): boolean => labels.verdict === 'passed'
 
-/** A line for each rule that stands or had connections, by name. `addons` are Services that count as the system's. */
-export function ruleLines(
-  rules: readonly ServiceRule[],
-  rows: readonly ConnectionRow[],
-  addons: readonly string[] = [],
-): RuleLine[] {
+/** A line for each rule that stands or had connections, by name. */
+export function ruleLines(rules: readonly ServiceRule[], rows: readonly ConnectionRow[]): RuleLine[] {
   const standing = new Map(rules.map((rule) => [keyOfRule(rule), rule]))
   const used = new Map(groupsOf(rows, ({ labels }) => labels.rule).map((group) => [group.key, group.rows]))
   return [...new Set([...standing.keys(), ...used.keys()])].sort().map((key) => {
     const [own, name] = [used.get(key) ?? [], nameOfKey(key)]
     const [served, failed] = [groupOf(own.filter(hasPassed)), groupOf(own.filter((row) => !hasPassed(row)))]
     const count = served.count + failed.count
-    const isSystem = isSystemService(name) || addons.includes(name.replace(/:.*/, ''))
+    const isSystem = isSystemService(name)
     return { key, name, rule: standing.get(key), isSystem, served, failed, count }
   })
 }

@@ -1,10 +1,7 @@
 import { computed, shallowRef, watch, type ComputedRef, type Ref } from 'vue'
-import { keyOf } from '../../../main/api/machinery/object.ts'
-import { isSystem } from '../../../main/explain/objects/workloads.ts'
 import type { TallyView } from '../../../preload/contract/tally.ts'
 import { ruleConnections, type ConnectionLabel } from '../../../preload/contract/topics/network-tallies.ts'
 import type { NodeRulesView } from '../../../preload/contract/topics/node-network.ts'
-import { useCore } from '../../shared/api/collection.ts'
 import { isAvailable } from '../../shared/bridge/availability.ts'
 import { isGap } from '../now/counts.ts'
 import { useSteadyOrder } from '../now/steady-order.ts'
@@ -47,9 +44,7 @@ export function useRuleLines(props: RuleSource): RuleLines {
   )
   const isCounted = computed(() => tally.value !== undefined && !isGap(tally.value))
 
-  const services = useCore('services')
-  const addons = computed(() => services.items.value.filter(isSystem).map(keyOf))
-  const lines = useSteadyOrder(() => ruleLines(props.view.rules, tally.value?.rows ?? [], addons.value))
+  const lines = useSteadyOrder(() => ruleLines(props.view.rules, tally.value?.rows ?? []))
   const chosen = computed(() => {
     const usual = lines.value.find(({ key }) => key === (props.scene.rule && keyOfRule(props.scene.rule)))
     if (props.isChosen) return usual

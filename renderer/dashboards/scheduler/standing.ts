@@ -3,15 +3,15 @@ import type { Node, Pod } from '../../../main/api/generated/types.ts'
 import { keyOf } from '../../../main/api/machinery/object.ts'
 import { isPodActive, podCondition, schedulingFailure } from '../../../main/api/machinery/pod.ts'
 import { filterResults } from '../../../main/api/machinery/scheduler-message.ts'
-import { isSystemNamespace } from '../../../main/api/machinery/system-namespace.ts'
 import { schedulingEffects, taintText } from '../../../main/api/machinery/taints.ts'
+import { isSystem } from '../../../main/explain/objects/workloads.ts'
 import { counted } from '../../../main/text/number.ts'
 import { prose, type Prose } from '../../../main/text/marked-text.ts'
 import { markedName } from '../picture/marked-name.ts'
 import { tense } from '../picture/tense.ts'
 import { reasonText, taintMeaning } from './node-rows.ts'
 
-export const isUsersPod = ({ metadata }: Pod): boolean => !isSystemNamespace(metadata.namespace ?? '')
+export const isUsersPod = (pod: Pod): boolean => !isSystem(pod)
 
 /** Chooses, from the pods without a node, those that still need one. The user's come first. */
 export const waitingPods = (unassigned: readonly Pod[]): Pod[] =>
