@@ -66,9 +66,9 @@ watch(
   { immediate: true },
 )
 
-/** Prose, such as an event's message, is cut at its end. */
+/** A long name, or a name after a word or two, as in "Created pod: web-0". Other prose is cut at its end. */
 const isName = (column: DataColumn<T>, row: T): boolean =>
-  !column.words && !column.whole && /^\S{15,}$/.test(column.text(row))
+  !column.words && !column.whole && /^\S{15,}$|^(\S+ ){1,2}[^\s-]+-\S+$/.test(column.text(row))
 
 function onScroll(): void {
   scrollTop.value = scroller.value!.scrollTop
