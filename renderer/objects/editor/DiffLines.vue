@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import BreakableText from '../../shared/design/BreakableText.vue'
 import type { DiffLine } from './diff-lines.ts'
 
 defineProps<{ lines: readonly DiffLine[] }>()
@@ -8,13 +9,9 @@ const limit = ref(pageSize)
 </script>
 
 <template>
-  <div
-    v-for="(line, number) in lines.slice(0, limit)"
-    :key="number"
-    class="line fact"
-    :class="line.type"
-    v-text="line.text"
-  />
+  <div v-for="(line, number) in lines.slice(0, limit)" :key="number" class="line fact" :class="line.type">
+    <BreakableText :text="line.text" />
+  </div>
   <button v-if="lines.length > limit" class="button" @click="limit += pageSize">
     {{ lines.length - limit }} more lines
   </button>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { ObjectDelta } from '../../../preload/contract/object-delta.ts'
+import BreakableText from '../design/BreakableText.vue'
 import { deltaLines } from './delta-lines.ts'
 
 const props = defineProps<{ delta: ObjectDelta }>()
@@ -11,12 +12,9 @@ const lines = computed(() => deltaLines(props.delta))
 
 <template>
   <div class="diff fact">
-    <p
-      v-for="({ sign, text }, index) in lines.slice(0, limit)"
-      :key="index"
-      :data-sign="sign"
-      v-text="`${sign} ${text}`"
-    />
+    <p v-for="({ sign, text }, index) in lines.slice(0, limit)" :key="index" :data-sign="sign">
+      <BreakableText :text="`${sign} ${text}`" />
+    </p>
     <button v-if="lines.length > limit" class="button" @click="limit += pageSize">
       {{ lines.length - limit }} more lines
     </button>
