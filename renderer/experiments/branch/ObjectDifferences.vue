@@ -4,6 +4,7 @@ import { keyOf } from '../../../main/explain/objects/object.ts'
 import type { ObjectComparison, ObjectDifference } from '../../../preload/contract/comparison.ts'
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import DeltaDiff from '../../shared/components/DeltaDiff.vue'
+import FittedName from '../../shared/design/FittedName.vue'
 import { countText } from '../../../main/text/number.ts'
 import { foldedText } from './comparison-text.ts'
 
@@ -35,9 +36,12 @@ function inspect({ group, kind, namespace, name }: ObjectDifference): void {
     <summary @click.prevent="opened.set(keyOf(each), !isOpen(each, index))">
       <span class="sign fact" :class="each.type" aria-hidden="true">{{ signs[each.type] }}</span>
       <span class="second">{{ each.kind }}</span>
-      <span class="fact clip" :title="each.owner && `Controlled by ${each.owner}`"
-        >{{ each.namespace && `${each.namespace}/` }}{{ each.name }}</span
-      >
+      <FittedName
+        class="fact"
+        :name="each.name"
+        :namespace="each.namespace"
+        :title="each.owner && `Controlled by ${each.owner}`"
+      />
       <span class="second meaning">{{ meanings[each.type] }}</span>
     </summary>
     <template v-if="isOpen(each, index)">

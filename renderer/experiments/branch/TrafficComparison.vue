@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import type { TrafficComparison, TrafficSide } from '../../../preload/contract/comparison.ts'
 import { countText } from '../../../main/text/number.ts'
 import { durationText } from '../../../main/text/time.ts'
+import BreakableText from '../../shared/design/BreakableText.vue'
 import FailureList from '../traffic/FailureList.vue'
 import { successText } from '../traffic/format.ts'
 import { buckets, unequalLoadText } from './comparison-text.ts'
@@ -36,11 +37,11 @@ const rows: Record<string, (summary: TrafficSide['summary']) => string> = {
 <template>
   <div class="run">
     <table>
-      <caption class="clip" :title="run.url">
+      <caption :title="run.url">
         {{
           run.target.kind
         }}
-        <span class="fact">{{ run.target.namespace }}/{{ run.target.name }}</span>
+        <span class="fact"><BreakableText :text="`${run.target.namespace}/${run.target.name}`" /></span>
       </caption>
       <thead>
         <tr>
