@@ -2,37 +2,17 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { withChoice, type PlannedTask } from '../../../main/lab/lessons/exam/plan.ts'
-import { ExamStore } from '../../../main/lab/lessons/exam/store.ts'
-import { fixturePlan } from '../../../main/lab/lessons/exam/testing/fixtures.ts'
-import { builtInLesson } from '../../../main/lab/lessons/format/catalogue.ts'
 import { axeViolations, outsideTerminal } from '../support/accessibility.ts'
 import { hasDesktop, launchApp } from '../support/desktop-app.ts'
 import { examPage } from './exam-page.ts'
-
-/** A built-in task whose setup already gives a wrong answer. */
-function answered(id: string, spoil: (solution: string) => string): Partial<PlannedTask> {
-  const { title, spec, assets, steps, finish } = withChoice(builtInLesson(id), {})
-  const { text, background, solution, verify } = steps[0]!
-  return {
-    ...{ id, title, spec, verify, solution, question: text, debrief: finish!.text },
-    assets: assets.map(({ content, ...asset }) => ({ ...asset, base64: Buffer.from(content).toString('base64') })),
-    background: `${background}\n${spoil(solution!)}`,
-  }
-}
+import { storeSpoiledExam } from './spoiled-exam.ts'
 
 test.runIf(hasDesktop)(
   'the review draws the request and the refusal that cost a point',
   { timeout: 600_000 },
   async () => {
     const home = mkdtempSync(join(tmpdir(), 'orrery-exam-'))
-    const wrongPort = `$k patch service web --type=merge -p '{"spec": {"ports": [{"port": 80, "targetPort": 8099}]}}'`
-    new ExamStore(home).create(
-      fixturePlan([
-        answered('exam/broken-ingress', (solution) => `${solution}\n${wrongPort}`),
-        answered('exam/lock-down', (solution) => solution.replace('mountPath: /tmp', 'mountPath: /var/tmp')),
-      ]),
-    )
+    storeSpoiledExam(home)
     const app = await launchApp(['--ephemeral', '--spec', 'single'], { home, screen: '1366x768' })
     onTestFinished(async () => {
       await app.stop()

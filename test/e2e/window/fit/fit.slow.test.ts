@@ -7,8 +7,9 @@ import { orrery, startLab } from '../../support/lab-process.ts'
 import { settled } from '../../support/settled.ts'
 import { fitLabs } from './labs.ts'
 import { measureFit, type Miss } from './measure.ts'
-import { play, visitPlaces } from './places.ts'
+import { visitPlaces } from './places.ts'
 import { resizerOf } from './resizer.ts'
+import { play } from './tour.ts'
 
 const {
   FIT_SEED = '1',
@@ -54,8 +55,8 @@ test.each(FIT_LABS.split(','))('every view fits any window in the lab %s', async
   page.setDefaultTimeout(120_000)
   await page.goto(lab.facts.window!)
   await page.getByRole('main').waitFor()
-  // The judge leaves out the terminal's rows, which would be drawn again at each size.
-  await page.addStyleTag({ content: '.xterm-rows { content-visibility: hidden }' })
+  // The judge leaves out the terminal's rows, which would be drawn again at each size. Waits need them to have a size.
+  await page.addStyleTag({ content: '.xterm-rows { content-visibility: hidden; contain-intrinsic-size: 1px }' })
   const resizer = await resizerOf(page)
   // It is sent once, so that it is compiled once.
   const inPage = await page.evaluateHandle<{ measureFit: typeof measureFit }>(`({ measureFit: ${String(measureFit)} })`)
@@ -92,7 +93,7 @@ test.each(FIT_LABS.split(','))('every view fits any window in the lab %s', async
     }
     await resizer.show(smallest)
   }
-  await visitPlaces({ page, bridge, lab: fitLab, wants, judge })
+  await visitPlaces({ page, bridge, lab: fitLab, served: lab, wants, judge })
 
   process.stdout.write(`${name}: ${found.size} misses in ${places} places at ${sizes.length} sizes\n`)
   expect(places).toBeGreaterThan(0)

@@ -5,6 +5,8 @@ export interface FitLab {
   readonly setup: readonly string[]
   /** One line for which as many components as possible work. */
   readonly work: string
+  /** A Deployment with a Service of the same name. */
+  readonly workload: { readonly namespace: string; readonly name: string }
   /** What the inspector opens. The first one stands in the panel beside each view. */
   readonly objects: readonly (readonly [resource: string, name: string])[]
 }
@@ -17,6 +19,7 @@ const shop: FitLab = {
     'kubectl create job -n visitors rush-now --from=cronjob/rush',
   ],
   work: 'kubectl rollout restart -n shop deployment/storefront',
+  workload: { namespace: 'shop', name: 'storefront' },
   objects: [
     ['pods', 'storefront'],
     ['deployments.apps', 'storefront'],
@@ -70,6 +73,7 @@ const helm: FitLab = {
     'kubectl apply -f dra-gpu.yaml',
   ],
   work: deploy(`${release}-kube-state-metrics`, production, 3, 'LoadBalancer'),
+  workload: { namespace: production, name: `${release}-operator` },
   objects: [
     ['pods', `${release}-admission-patch`],
     ['pods', `${release}-alertmanager-0`],

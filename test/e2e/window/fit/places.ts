@@ -1,23 +1,19 @@
-import type { Page } from 'playwright-core'
-import { appCommands, type CommandId } from '../../../../preload/contract/app-commands.ts'
-import type { Bridge } from '../../../../preload/contract/bridge.ts'
+import type { CommandId } from '../../../../preload/contract/app-commands.ts'
 import { viewDeclarations } from '../../../../preload/contract/views.ts'
-import { button, runInPalette } from '../../branches/branch-story.ts'
-import { ExamTerminal } from '../../lessons/exam-client.ts'
+import { button } from '../../branches/branch-story.ts'
 import { inspect, inspectorOf } from '../../objects/inspector-page.ts'
 import { settled, showView } from '../../support/settled.ts'
-import type { FitLab } from './labs.ts'
+import { visitBranch, visitGoBack } from './branch-places.ts'
+import { visitExam } from './exam-places.ts'
+import { visitFileReviews } from './file-places.ts'
+import { visitLately, visitStory, visitSuggestions } from './panel-places.ts'
+import { visitRemote } from './remote-places.ts'
+import { visitCheckpoints, visitExercise } from './stored-lab-places.ts'
+import { visitTools } from './tool-places.ts'
+import { judgeDialog, play, runCommand, withAndWithoutPanel, type Tour } from './tour.ts'
 
-export interface Tour {
-  readonly page: Page
-  readonly bridge: Bridge
-  readonly lab: FitLab
-  /** Takes a view's name, `object`, `dialog` or `lesson`. */
-  readonly wants: (view: string) => boolean
-  /** Measures what the window shows now. */
-  readonly judge: (place: string) => Promise<void>
-}
-
+/** Compare exists only beside a branch. */
+const plainViews = viewDeclarations.filter(({ name }) => name !== 'compare')
 /** Routes that no tab leads to. */
 const furtherRoutes: Readonly<Record<string, readonly string[]>> = {
   map: ['cluster', 'application', 'node/worker-1', 'faults', 'versions', 'path/kubectl'].map((path) => `map/${path}`),
@@ -34,23 +30,6 @@ const dialogs: readonly CommandId[] = [
   'help.keys',
 ]
 
-/** Types the lines, lets the cluster work for a while, and pauses it, so that every size shows the same moment. */
-export async function play(bridge: Bridge, lines: readonly string[], durationMs: number): Promise<void> {
-  await bridge.call('time.resume', null)
-  const terminal = await ExamTerminal.open(bridge)
-  for (const line of lines) await terminal.run(line)
-  await bridge.call('time.pause', null)
-  await bridge.call('time.step', { durationMs })
-}
-
-async function closePanel(page: Page): Promise<void> {
-  const close = page
-    .locator('.window-panel')
-    .getByRole('button', { name: /^Close/ })
-    .first()
-  while (await close.isVisible()) await close.click()
-}
-
 /** Judges what is open, and then each of its other tabs. */
 async function judgeTabs({ page, judge }: Tour, within: string, place: string): Promise<void> {
   await judge(place)
@@ -63,8 +42,7 @@ async function judgeTabs({ page, judge }: Tour, within: string, place: string): 
 
 async function visitViews(tour: Tour, note: string): Promise<void> {
   const { page, wants, judge } = tour
-  // Compare exists only beside a branch.
-  for (const { name, destination } of viewDeclarations.filter(({ name }) => name !== 'compare' && wants(name))) {
+  for (const { name, destination } of plainViews.filter(({ name }) => wants(name))) {
     const expertTabs = destination === 'components' ? [`${name}?tab=configuration`, `${name}?tab=identity`] : []
     for (const route of furtherRoutes[name] ?? [name]) {
       await showView(page, route)
@@ -80,13 +58,6 @@ async function visitWork({ page, wants, judge }: Tour, note: string): Promise<vo
       await showView(page, name).then(() => judge(`${name}, a command's work${note}`))
 }
 
-async function withAndWithoutPanel(tour: Tour, visit: (tour: Tour, note: string) => Promise<void>): Promise<void> {
-  await closePanel(tour.page)
-  await visit(tour, '')
-  await inspect(tour.page, ...tour.lab.objects[0]!)
-  await visit(tour, ', with the panel')
-}
-
 async function visitObjects(tour: Tour): Promise<void> {
   const { page, lab, judge } = tour
   for (const [resource, name] of lab.objects) {
@@ -99,22 +70,16 @@ async function visitObjects(tour: Tour): Promise<void> {
   }
 }
 
-async function visitDialogs({ page, judge }: Tour): Promise<void> {
-  const dialog = page.locator('[role=dialog], [role=alertdialog]')
-  async function judgeDialog(name: string): Promise<void> {
-    await judge(`dialog ${name}`)
-    await page.keyboard.press('Escape')
-    await dialog.waitFor({ state: 'detached' })
-  }
+async function visitDialogs(tour: Tour): Promise<void> {
+  const { page, judge } = tour
+  const palette = page.locator('.palette-sheet')
   await showView(page, 'problems')
   await button(page, 'Command palette').click()
-  await dialog.waitFor()
-  await judgeDialog('palette')
-  for (const id of dialogs) {
-    await runInPalette(page, appCommands[id].title)
-    await dialog.and(page.locator(':not(.palette-sheet)')).waitFor()
-    await judgeDialog(id)
-  }
+  await palette.waitFor()
+  await judge('dialog palette')
+  await page.keyboard.press('Escape')
+  await palette.waitFor({ state: 'detached' })
+  for (const id of dialogs) await runCommand(page, id).then(() => judgeDialog(tour, id))
 }
 
 async function visitLesson({ page, bridge, judge }: Tour): Promise<void> {
@@ -128,10 +93,26 @@ async function visitLesson({ page, bridge, judge }: Tour): Promise<void> {
   await judge('lesson, with the panel and Help')
 }
 
+/** These change the cluster, and from `checkpoints` on they leave it, so they come last and in this order. */
+const laterPlaces: Readonly<Record<string, (tour: Tour) => Promise<void>>> = {
+  compare: visitBranch,
+  story: visitStory,
+  lately: visitLately,
+  suggestions: visitSuggestions,
+  tools: visitTools,
+  files: visitFileReviews,
+  remote: visitRemote,
+  checkpoints: visitCheckpoints,
+  exercise: visitExercise,
+  'go-back': visitGoBack,
+  exam: visitExam,
+  lesson: visitLesson,
+}
+
 /** Opens each wanted place once. The lab's last command must be a read, so that the dashboards begin with Now. */
 export async function visitPlaces(tour: Tour): Promise<void> {
   const { bridge, lab, wants } = tour
-  if (viewDeclarations.some(({ name }) => wants(name))) await withAndWithoutPanel(tour, visitViews)
+  if (plainViews.some(({ name }) => wants(name))) await withAndWithoutPanel(tour, visitViews)
   if (wants('object')) await visitObjects(tour)
   if (wants('dialog')) await visitDialogs(tour)
   if (
@@ -140,5 +121,5 @@ export async function visitPlaces(tour: Tour): Promise<void> {
     await play(bridge, [lab.work], 20_000)
     await withAndWithoutPanel(tour, visitWork)
   }
-  if (wants('lesson')) await visitLesson(tour)
+  for (const [name, visit] of Object.entries(laterPlaces)) if (wants(name)) await visit(tour)
 }
