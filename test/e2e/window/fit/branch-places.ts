@@ -1,9 +1,9 @@
 import { join } from 'node:path'
-import { region } from '../../branches/branch-story.ts'
+import { button, region } from '../../branches/branch-story.ts'
 import { writeLesson } from '../../lessons/undo-lesson.ts'
 import { shownSide } from '../../support/frame.ts'
 import { showView } from '../../support/settled.ts'
-import { closePanel, judgeDialog, play, runCommand, withAndWithoutPanel, type Tour } from './tour.ts'
+import { closePanel, judgeDialog, play, runCommand, type Tour } from './tour.ts'
 
 /** Compare and the branch's dialogs, with a branch in which the workload has lost its pods under traffic. */
 export async function visitBranch(tour: Tour): Promise<void> {
@@ -23,12 +23,12 @@ export async function visitBranch(tour: Tour): Promise<void> {
   await bridge.call('branch.show', { side: 'branch' })
   await shownSide(page, 'Branch').waitFor()
 
-  await withAndWithoutPanel(tour, async (_, note) => {
-    await showView(page, 'compare')
-    await region(page, 'Objects').getByText('replicas:').first().waitFor()
-    await judge(`compare${note}`)
-  })
+  await showView(page, 'compare')
+  await region(page, 'Objects').getByText('replicas:').first().waitFor()
+  await button(page, 'Stop traffic').waitFor()
+  await judge('compare, with the panel')
   await closePanel(page)
+  await judge('compare')
   for (const command of ['branch.keep', 'branch.kubeconfig', 'branch.discard', 'branch.here'] as const)
     await runCommand(page, command).then(() => judgeDialog(tour, command))
   await bridge.call('branch.discard', null)

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path'
 import { progressExtension } from '../../../../preload/contract/progress.ts'
 import { writeLesson } from '../../lessons/undo-lesson.ts'
 import { showView } from '../../support/settled.ts'
-import { judgeDialog, type Tour } from './tour.ts'
+import { dialogsOf, judgeDialog, type Tour } from './tour.ts'
 
 const release = 'monitoring-kube-prometheus-stack'
 const configMap = (name: string, namespace: string): string =>
@@ -50,7 +50,7 @@ const results = Object.fromEntries(
 
 /** The review of each kind of file but an exported lab, which `visitCheckpoints` opens. */
 export async function visitFileReviews(tour: Tour): Promise<void> {
-  const { page, bridge, served, lab } = tour
+  const { page, bridge, served, lab, judge } = tour
   function write(folder: string, files: Readonly<Record<string, string>>): string {
     for (const [name, text] of Object.entries(files)) {
       mkdirSync(dirname(join(served.home, folder, name)), { recursive: true })
@@ -69,7 +69,11 @@ export async function visitFileReviews(tour: Tour): Promise<void> {
   // A review says what would change only while the clock runs.
   await bridge.call('time.setSpeed', { speed: 1 })
   await bridge.call('time.resume', null)
-  await review('manifests', write(`${release}-manifests`, manifests(namespace)), 'is invalid')
+  await bridge.call('files.open', { paths: [write(`${release}-manifests`, manifests(namespace))] })
+  await dialogsOf(page).getByText('is invalid').waitFor()
+  await judge('dialog review of manifests')
+  await dialogsOf(page).getByRole('tab', { name: 'Picture' }).click()
+  await judgeDialog(tour, 'review of manifests > Picture', 'config-reloader')
   await review('a chart', write(release, chart(namespace)), 'Create')
   await bridge.call('time.pause', null)
   await review('a kind configuration', writeOne('kind.yaml', kindCluster), 'worker2')

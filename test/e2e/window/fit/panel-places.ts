@@ -47,6 +47,8 @@ export async function visitSuggestions(tour: Tour): Promise<void> {
   await runCommand(page, 'lab.suggestions')
   await panel.waitFor()
   await judge('suggestions')
+  // Laying out the application at each size takes most of the time, and the panel does not depend on it.
+  await showView(page, 'problems')
   for (const title of await panel.locator('button.title').allInnerTexts())
     await button(panel, title)
       .click()

@@ -1,6 +1,8 @@
 import { join } from 'node:path'
 import { expect } from 'vitest'
+import { until } from '../../../support/until.ts'
 import { button, region } from '../../branches/branch-story.ts'
+import { firstEvent } from '../../support/bridge-client.ts'
 import { orrery } from '../../support/lab-process.ts'
 import { showView } from '../../support/settled.ts'
 import { dialogsOf, judgeDialog, play, runCommand, type Tour } from './tour.ts'
@@ -11,11 +13,13 @@ async function runLabCommand({ served }: Tour, ...words: string[]): Promise<void
 
 /** The toured lab is ephemeral, so this discards it. */
 async function openStoredLab(tour: Tour, name: string): Promise<void> {
+  const { page, bridge } = tour
   await runLabCommand(tour, 'create', name, '--spec', 'single')
-  await tour.bridge.call('lab.switch', { name })
-  await button(tour.page, `Lab ${name}`).waitFor()
-  await play(tour.bridge, ['kubectl wait node --all --for=condition=Ready --timeout=300s'], 1_000)
-  await showView(tour.page, 'problems')
+  await bridge.call('lab.switch', { name })
+  await button(page, `Lab ${name}`).waitFor()
+  await until('the lab is ready', 300_000, async () => (await firstEvent(bridge, 'lab.state', null)).phase === 'ready')
+  await bridge.call('time.pause', null)
+  await showView(page, 'problems')
 }
 
 /** Labs with checkpoints and with what was deleted, and the import of an exported lab. */
