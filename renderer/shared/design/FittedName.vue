@@ -20,7 +20,7 @@ function shrinkOf(piece: NamePiece): number {
 
 /** The ellipsis takes one character, and rounding a little more. */
 const styleOf = (piece: NamePiece): CSSProperties =>
-  slackOf(piece) > 0 ? { minWidth: `${piece.kept + 1.2}ch`, flexShrink: shrinkOf(piece) } : { flex: 'none' }
+  slackOf(piece) > 0 ? { '--kept': `${piece.kept + 1.2}ch`, flexShrink: shrinkOf(piece) } : { flex: 'none' }
 </script>
 
 <template>
@@ -71,8 +71,15 @@ const styleOf = (piece: NamePiece): CSSProperties =>
   opacity: 0;
 }
 [data-text] {
+  min-width: var(--kept, auto);
   overflow: hidden;
   text-overflow: ellipsis;
+}
+/* In the text face, a short piece can be narrower than its kept characters, and would leave a gap. */
+@supports (width: calc-size(auto, size)) {
+  [data-text] {
+    min-width: calc-size(max-content, min(size, var(--kept, 0px)));
+  }
 }
 [data-text]::before {
   content: attr(data-text);
