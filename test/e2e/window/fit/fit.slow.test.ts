@@ -1,4 +1,5 @@
 import { join } from 'node:path'
+import type { ViewportSize } from 'playwright-core'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { Random } from '../../../../main/kernel/random.ts'
 import { connectBridge } from '../../support/bridge-client.ts'
@@ -14,6 +15,8 @@ import { play } from './tour.ts'
 const {
   FIT_SEED = '1',
   FIT_SIZES = '2',
+  FIT_TAB_SIZES = FIT_SIZES,
+  FIT_PLACES = '',
   FIT_VIEWS = 'network,storage,problems,dialog',
   FIT_LABS = process.env.FIT_VIEWS ? 'shop,helm' : 'helm',
   ORRERY_SCREENSHOTS,
@@ -29,7 +32,10 @@ const random = new Random(Number(FIT_SEED))
 const between = (side: 'width' | 'height'): number => smallest[side] + random.below(largest[side] - smallest[side] + 1)
 const sizes = Array.from({ length: Number(FIT_SIZES) }, (_, index) =>
   index === 0 ? smallest : { width: between('width'), height: between('height') },
-).sort((a, b) => a.width - b.width)
+)
+/** Widest first, so that the next place opens in the smallest. */
+const sizesOf = (place: string): ViewportSize[] =>
+  sizes.slice(0, Number(/ > |\?tab=/.test(place) ? FIT_TAB_SIZES : FIT_SIZES)).sort((a, b) => b.width - a.width)
 
 /** A part measures itself in the frame after a resize, and its children may then do the same. */
 const resizeFrames = 4
@@ -65,13 +71,13 @@ test.each(FIT_LABS.split(','))('every view fits any window in the lab %s', async
   const found = new Map<string, { line: string; sizes: Set<string> }>()
   let places = 0
   async function judge(place: string): Promise<void> {
+    if (!new RegExp(FIT_PLACES).test(place)) return settled(page)
     places++
     // The last click may have left the pointer on something that shows a tip.
     await page.mouse.move(0, 0)
     const keyOf = ({ kind, where }: Miss): string => `${place.split(/[ ,?]/)[0]} ${kind} ${where}`
     await settled(page)
-    // The smallest size comes last, so that the next place opens in it.
-    for (const size of sizes.toReversed()) {
+    for (const size of sizesOf(place)) {
       await resizer.layOut(size)
       await settled(page, resizeFrames)
       expect(await page.evaluate(() => ({ width: innerWidth, height: innerHeight }))).toEqual(size)
