@@ -5,6 +5,7 @@ import { call } from '../../shared/bridge/bridge.ts'
 import ConfirmDialog from '../../shared/components/ConfirmDialog.vue'
 import { useAction } from '../../shared/components/use-action.ts'
 import { clockText } from '../../../main/text/time.ts'
+import BreakableText from '../../shared/design/BreakableText.vue'
 import { vFocus } from '../../shared/design/v-focus.ts'
 import { useBranches, type BranchTarget } from '../../shared/stores/branches.ts'
 import { useCommands } from '../../shared/stores/commands.ts'
@@ -49,7 +50,9 @@ const title = computed(() =>
       <label v-for="(choice, at) in choices" :key="at" :title="choice.text">
         <input v-if="at === lastChange" v-model="index" v-focus type="radio" name="command" :value="at" />
         <input v-else v-model="index" type="radio" name="command" :value="at" />
-        <span class="fact clip" :class="{ third: !choice.mayHaveChanged }">{{ choice.text }}</span>
+        <span class="fact command" :class="{ third: !choice.mayHaveChanged }"
+          ><BreakableText :text="choice.text"
+        /></span>
         <span class="second">{{ choice.where }} · {{ clockText(choice.time) }}</span>
       </label>
     </div>
@@ -91,6 +94,13 @@ const title = computed(() =>
 }
 .choices label:has(:checked) {
   background: var(--depth-chosen);
+}
+/* Commands often differ only at their ends. */
+.command {
+  display: -webkit-box;
+  overflow: hidden;
+  -webkit-box-orient: vertical;
+  -webkit-line-clamp: 4;
 }
 input {
   margin: 0;
