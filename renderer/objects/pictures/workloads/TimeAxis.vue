@@ -7,8 +7,13 @@ defineProps<{ scale: TimeScale }>()
 
 <template>
   <div class="axis third" data-part="revisions">
-    <span v-for="{ time, percent } in scale.ticks" :key="percent" class="tick" :style="{ left: `${percent}%` }">
-      {{ clockText(time) }}
+    <span
+      v-for="({ time, percent }, index) in scale.ticks"
+      :key="percent"
+      class="tick"
+      :style="{ left: `${percent}%`, '--next': `${scale.ticks[index + 1]?.percent ?? 100}%` }"
+    >
+      <time>{{ clockText(time) }}</time>
     </span>
     <span
       v-for="percent in scale.cuts"
@@ -25,14 +30,17 @@ defineProps<{ scale: TimeScale }>()
 .axis {
   position: relative;
   height: 15px;
-  container: axis / inline-size;
   border-top: 1px solid var(--hairline-strong);
 }
 span {
   position: absolute;
   top: 0;
 }
+/* A tick reaches to the next one, or to "now", and keeps its time only if that fits. */
 .tick {
+  right: max(100% - var(--next), 4ch);
+  height: 1lh;
+  container: tick / inline-size;
   padding-left: 2px;
   border-left: 1px solid var(--hairline-strong);
 }
@@ -48,7 +56,11 @@ span {
   transform: translateX(-50%) skewX(-25deg);
 }
 @container axis (width < 240px) {
-  .tick ~ .tick {
+  .tick ~ /* A tick reaches to the next one, or to "now", and keeps its time only if that fits. */
+.tick {
+  right: max(100% - var(--next), 4ch);
+  height: 1lh;
+  container: tick / inline-size;
     display: none;
   }
 }
