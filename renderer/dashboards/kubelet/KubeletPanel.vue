@@ -13,7 +13,7 @@ import Panel from '../../shared/design/Panel.vue'
 import type { InstanceChoice } from '../frame/use-instance.ts'
 import { noteText, perNodeText, withNodeColumn, type OnNode } from '../node/node-tables.ts'
 import { useNodeTopics } from '../node/use-node-topics.ts'
-import { podMark, stateText } from './node-views.ts'
+import { containersText, podMark } from './node-views.ts'
 
 /** The kubelet's pod workers and probes. */
 const props = defineProps<{ instance: InstanceChoice }>()
@@ -54,7 +54,7 @@ const ofOneNode: readonly DataColumn<Row>[] = [
   { title: 'Pod', text: ({ pod }) => `${pod.namespace}/${pod.name}`, mark: ({ pod }) => podMark(pod), grows: true },
   { title: 'Worker', text: ({ pod }) => pod.state, tone: () => 'quiet' },
   { title: 'Phase', text: ({ pod }) => pod.phase },
-  { title: 'Containers', text: ({ pod }) => pod.containers.map((container) => stateText(container)).join(', ') },
+  { title: 'Containers', text: ({ pod }) => containersText(pod.containers) },
   { title: 'IP', text: ({ pod }) => pod.podIP, whole: true },
   {
     title: 'Syncs',

@@ -11,8 +11,12 @@ export function podMark(pod: KubeletPod): HealthMark {
 }
 
 /** `nginx ready`, `main CrashLoopBackOff ×5`. */
-export function stateText(container: KubeletContainer): string {
+function stateText(container: KubeletContainer): string {
   const { waiting, running, terminated } = container.state ?? {}
   const state = waiting?.reason ?? terminated?.reason ?? (running ? (container.ready ? 'ready' : 'not ready') : 'new')
-  return `${container.name} ${state}${container.restartCount > 0 ? ` ×${container.restartCount}` : ''}`
+  return `${state}${container.restartCount > 0 ? ` ×${container.restartCount}` : ''}`
 }
+
+/** A pod's only container goes without its name, which could push its state out of sight. */
+export const containersText = (containers: readonly KubeletContainer[]): string =>
+  containers.map((each) => (containers.length > 1 ? `${each.name} ${stateText(each)}` : stateText(each))).join(', ')
