@@ -1,6 +1,7 @@
 import { join } from 'node:path'
-import { button, region } from '../../branches/branch-story.ts'
+import { region } from '../../branches/branch-story.ts'
 import { writeLesson } from '../../lessons/undo-lesson.ts'
+import { inspect } from '../../objects/inspector-page.ts'
 import { shownSide } from '../../support/frame.ts'
 import { showView } from '../../support/settled.ts'
 import { closePanel, judgeDialog, play, runCommand, type Tour } from './tour.ts'
@@ -23,9 +24,9 @@ export async function visitBranch(tour: Tour): Promise<void> {
   await bridge.call('branch.show', { side: 'branch' })
   await shownSide(page, 'Branch').waitFor()
 
+  await inspect(page, 'services', name)
   await showView(page, 'compare')
   await region(page, 'Objects').getByText('replicas:').first().waitFor()
-  await button(page, 'Stop traffic').waitFor()
   await judge('compare, with the panel')
   await closePanel(page)
   await judge('compare')
