@@ -30,6 +30,7 @@ test('a static pod keeps the start of its name', () => {
 
 test('a workload keeps the start of its name', () => {
   expect(objectLabels('Deployment/default/nginx-deployment', undefined)).toContain('Deployment nginx-dep…')
+  expect(objectLabels('Service/default/monitoring-prometheus-stack-grafana', undefined)).toContain('Service …k-grafana')
 })
 
 test('two ReplicaSets are told apart by their age, or else by their revision', () => {

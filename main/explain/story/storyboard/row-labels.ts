@@ -11,6 +11,8 @@ import type { Version } from './states.ts'
 
 /** A name up to this length is shown whole, even if it repeats its owner's name. */
 const shortNameMax = 12
+/** A longer name most likely begins with its release's or its application's, as its neighbours do. */
+const ownStartMax = 24
 
 /** Names a shared row, such as `3 more Pods`. */
 export function foldedLabels({ members, isRemainder }: Pick<RowGroup, 'members' | 'isRemainder'>): Texts {
@@ -21,13 +23,13 @@ export function foldedLabels({ members, isRemainder }: Pick<RowGroup, 'members' 
 }
 
 /**
- * Names one object. A pod or an owned object is known by the end of its name, and any other by the start. So is a static
- * pod, whose name ends in its node's.
+ * Names one object. A pod, an owned object or one with a long name is known by the end of its name, and any other by the
+ * start. So is a static pod, whose name ends in its node's.
  */
 export function objectLabels(key: ObjectKey, owner: ObjectKey | undefined, isStaticPod = false): Texts {
   const kind = capitalized(shortKind(kindOfKey(key)))
   const name = nameOfKey(key)
-  const isKnownByEnd = !isStaticPod && (owner !== undefined || kind === 'Pod')
+  const isKnownByEnd = !isStaticPod && (owner !== undefined || kind === 'Pod' || name.length > ownStartMax)
   const cut = (kept: number): string => (isKnownByEnd ? `…${name.slice(-kept)}` : `${name.slice(0, kept)}…`)
   const repeatsOwner = owner !== undefined && name.startsWith(`${nameOfKey(owner)}-`) && name.length > shortNameMax
   const longest = repeatsOwner ? `…${name.slice(name.lastIndexOf('-'))}` : name
