@@ -17,7 +17,7 @@ const layoutOf = (workers, width, height = 440) =>
     hasProvider: true,
   })
 const sizes = [1, 2, 3].flatMap((workers) =>
-  [912, 1274, 1330].flatMap((width) => [320, 380, 440].map((height) => [workers, width, height])),
+  [912, 1274, 1330].flatMap((width) => [270, 320, 380, 440].map((height) => [workers, width, height])),
 )
 
 test.each(sizes)('%i workers in %i × %i px: the numbers cover no other, and no component', (workers, width, height) => {
@@ -29,8 +29,13 @@ test.each(sizes)('%i workers in %i × %i px: the numbers cover no other, and no 
       expect(Math.hypot(a.x - b.x, a.y - b.y), `${a.number} and ${b.number}`).toBeGreaterThanOrEqual(22)
   for (const { number, x, y } of places) {
     const bodies = layout.bodies.filter((body) => Math.hypot(x - body.x, y - body.y) < body.radius + 11)
-    const labels = layout.bodies.flatMap(({ name, label }) => (label ? { name, rect: label } : []))
-    const agents = [...labels, ...layout.machines.flatMap((machine) => machine.agents)].filter(({ rect }) => {
+    const labels = layout.bodies.flatMap(({ name, label }) =>
+      label
+        ? { name, rect: { ...label, width: 120, x: label.x + (label.side === 'left' ? label.width - 120 : 0) } }
+        : [],
+    )
+    const cards = layout.machines.map(({ name, rect }) => ({ name, rect: { ...rect, y: rect.y + 13 } }))
+    const agents = [...labels, ...cards, ...layout.machines.flatMap((machine) => machine.agents)].filter(({ rect }) => {
       const dx = Math.max(rect.x - x, 0, x - rect.x - rect.width)
       return Math.hypot(dx, Math.max(rect.y - y, 0, y - rect.y - rect.height)) < 11
     })

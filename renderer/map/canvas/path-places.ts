@@ -1,5 +1,7 @@
 import { clamp, type Rect } from './geometry.ts'
 import type { MapLayout } from './layout.ts'
+import { agentHeight } from './node-layout.ts'
+import type { Body } from './orbit-layout.ts'
 import type { Wire } from './wiring.ts'
 import { numberedPaths, numberOf, wireOf, type PathId } from './paths.ts'
 import { lengthOf, pointAt, reversed, type Point, type Route } from './route.ts'
@@ -21,14 +23,19 @@ export function pathPlaces(wires: readonly Wire[], layout: MapLayout): PathPlace
   const taken: Point[] = []
   return [...numberedPaths, 'cloud' as const].flatMap((id) => {
     const own = wires.filter(({ path }) => path === wireOf(id))
-    const wire = own[Math.round((nodeShare[id] ?? 0) * (own.length - 1))]
-    if (!wire) return []
-    const route = outward.has(id) ? reversed(wire.route) : wire.route
-    const wanted = placeOn(wire, id, own.length)
+    const usual = own[Math.round((nodeShare[id] ?? 0) * (own.length - 1))]
+    if (!usual) return []
+    const routeOf = ({ route }: Wire): Route => (outward.has(id) ? reversed(route) : route)
     const isFree = (point: Point): boolean => isClear(point, layout, taken)
-    const place = isFree(wanted) ? wanted : (placesNear(wanted, route).find(isFree) ?? wanted)
+    function freePlace(wire: Wire): Point | undefined {
+      const wanted = placeOn(wire, id, own.length)
+      return isFree(wanted) ? wanted : placesNear(wanted, routeOf(wire)).find(isFree)
+    }
+    // Another node's wire may have the room that the usual one lacks.
+    const wire = [usual, ...own].find(freePlace) ?? usual
+    const place = freePlace(wire) ?? placeOn(wire, id, own.length)
     taken.push(place)
-    return { id, number: numberOf(id), route, ...place }
+    return { id, number: numberOf(id), route: routeOf(wire), ...place }
   })
 }
 
@@ -47,13 +54,22 @@ function placeOn({ route }: Wire, id: PathId, wireCount: number): Point {
 const radius = 11
 const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y)
 
+/** A label has room for a failure's sentence, but its usual words take no more than this. */
+const textWidthMax = 130
+
+function textOf(label: NonNullable<Body['label']>): Rect {
+  const width = Math.min(label.width, textWidthMax)
+  return { ...label, x: label.side === 'left' ? label.x + label.width - width : label.x, width }
+}
+
 function isClear(point: Point, { bodies, machines }: MapLayout, numbers: readonly Point[]): boolean {
   const distanceTo = ({ x, y, width, height }: Rect): number =>
     distance(point, { x: clamp(point.x, x, x + width), y: clamp(point.y, y, y + height) })
   return (
     numbers.every((other) => distance(point, other) >= 2 * radius) &&
     bodies.every((body) => distance(point, body) >= body.radius + radius) &&
-    bodies.every(({ label }) => !label || distanceTo(label) >= radius) &&
+    bodies.every(({ label }) => !label || distanceTo(textOf(label)) >= radius) &&
+    machines.every(({ rect }) => distanceTo({ ...rect, y: rect.y + agentHeight / 2 }) >= radius) &&
     machines.every(({ agents }) => agents.every(({ rect }) => distanceTo(rect) >= radius))
   )
 }
