@@ -196,7 +196,7 @@ const moment = computed(() => {
 .stages {
   display: grid;
   flex: 1;
-  grid-template-columns: minmax(0, 4fr) minmax(min(146px, 25%), 4.6fr) minmax(0, 12fr) minmax(0, 6.2fr);
+  grid-template-columns: minmax(0, 4fr) minmax(min(146px, 25%), 4.6fr) minmax(0, 12fr) minmax(min(138px, 24%), 6.2fr);
   gap: 22px;
 }
 .stage,

@@ -168,7 +168,7 @@ function choose(line: RuleLine): void {
 .now {
   display: grid;
   grid-template:
-    36px minmax(0, 1fr) auto / [callers] minmax(0, 0.95fr) 5cqw [rules] minmax(0, 2fr)
+    36px minmax(0, 1fr) auto / [callers] minmax(170px, 0.95fr) 5cqw [rules] minmax(0, 2fr)
     [pick] 108px 3.5cqw [pods] minmax(0, 1.5fr);
   height: calc(100cqh - 2 * var(--space-2));
 }

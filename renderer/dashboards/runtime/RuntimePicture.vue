@@ -159,7 +159,9 @@ const hiddenCalls = (height: number): string[] =>
             >
               <span class="third">{{ calls.indexOf(call) + 1 }}</span>
               <b class="clip">{{ callLabel(call) }}</b>
-              <span class="third clip about">{{ call.method }}</span>
+              <span class="third details-line about"
+                ><span>{{ call.method }}</span></span
+              >
               <span v-if="call.error" class="error">failed</span>
             </button>
             <span v-if="down" class="call failed error">No call is answered now</span>
@@ -273,6 +275,7 @@ const hiddenCalls = (height: number): string[] =>
 }
 .about {
   flex: 1 1 0;
+  text-align: left;
 }
 button.call:hover,
 .current {

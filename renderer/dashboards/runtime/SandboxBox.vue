@@ -57,7 +57,7 @@ const emptyText = computed(() => {
     <span class="heading">Pod <small>(sandbox)</small></span
     ><PodChip :pod="name" />
     <template v-if="pod.sandbox" #network>
-      <template v-if="pod.sandbox.state === 'ready'">
+      <span v-if="pod.sandbox.state === 'ready'" class="details-line">
         <b class="fact">{{ pod.sandbox.ips.join(', ') }}</b>
         <span data-part="explanation">{{
           pod.sandbox.hostNetwork ? ' the node’s own IP ' : isNarrow ? ' shared ' : ' one IP for all its containers '
@@ -65,7 +65,7 @@ const emptyText = computed(() => {
         <span v-if="pod.sandbox.ports.length > 0" class="second"
           >· {{ isNarrow ? 'port' : 'listening on' }} {{ pod.sandbox.ports.join(', ') }}</span
         >
-      </template>
+      </span>
       <template v-else>No network: the sandbox is not running</template>
     </template>
     <template #empty>{{ emptyText }}</template>
@@ -80,6 +80,9 @@ const emptyText = computed(() => {
   --edge: var(--text-third);
   border-style: dashed;
   background: none;
+}
+.details-line {
+  text-align: right;
 }
 .pod-chip {
   flex: 0 0 auto;
