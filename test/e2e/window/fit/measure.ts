@@ -111,7 +111,9 @@ export function measureFit(): Miss[] {
     const name = node.data.trim()
     if ((element.closest('code') ?? node).textContent.trim().split(/\s+/).length > 3) return
     const title = element.closest('[title]')?.getAttribute('title')
-    if (/\S…\S/.test(name) && title) labels.push({ element, name: title, shown: name })
+    // A chapter's tip, for one, is not the name in its sentence.
+    const isFullName = title && name.split('…').every((piece) => title.includes(piece))
+    if (/\S…\S/.test(name) && isFullName) labels.push({ element, name: title, shown: name })
     else if (seen.some(({ left, right }) => right > clip.right + 1 || left < clip.left - 1)) {
       const box = seen[0]!
       const perCharacter = box.width / name.length
