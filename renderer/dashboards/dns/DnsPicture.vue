@@ -128,8 +128,10 @@ const serverState = useServerState(() => props.server)
       <div class="path" :style="{ '--plugins': plugins.length || 1, '--rows': shown(height).length || 1 }">
         <div class="client" data-part="search-list">
           <span v-if="lookup" class="who"
-            ><ClientChip :client="lookup.client" lit /><span class="clip"
-              >asks for <b class="fact">{{ lookup.name }}</b></span
+            ><ClientChip :client="lookup.client" lit /><span class="details-line"
+              ><span
+                >asks for <b class="fact">{{ lookup.name }}</b></span
+              ></span
             ><DependencyFault
               v-if="decisive?.obstacle || proxyOutage?.state === 'down'"
               component="kube-proxy"
@@ -239,6 +241,9 @@ const serverState = useServerState(() => props.server)
   gap: 6px;
   min-width: 0;
   min-height: 28px;
+}
+.who .details-line {
+  flex: 1 1 0;
 }
 .gate {
   display: flex;

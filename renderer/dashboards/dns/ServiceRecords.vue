@@ -4,6 +4,7 @@ import type { DnsServer, DnsServiceRecord } from '../../../preload/contract/topi
 import { useNavigation } from '../../shared/stores/navigation.ts'
 import { coreReference } from '../node/story.ts'
 import { useRows } from '../node/use-rows.ts'
+import FittedName from '../../shared/design/FittedName.vue'
 import DependencyFault from '../picture/DependencyFault.vue'
 import ShortName from '../picture/ShortName.vue'
 import { isSystemRecord } from './dns-story.ts'
@@ -39,6 +40,9 @@ const groups = computed(() => {
 const hidden = computed(
   () => (props.server?.serviceCount ?? 0) - groups.value.flatMap(([, services]) => services).length,
 )
+
+/** A longer name needs the whole line. */
+const shortNamespaceMax = 12
 </script>
 
 <template>
@@ -49,10 +53,13 @@ const hidden = computed(
     <DependencyFault component="api-server" />
     <div ref="list" class="groups">
       <div v-for="[namespace, services] in groups" :key="namespace" class="namespace">
-        <span class="second clip"
-          ><span class="wide">namespace </span><b>{{ namespace }}</b>
-          <span v-if="namespace === home" class="wide">&nbsp;(the pod’s)</span></span
-        >
+        <span class="second clip">
+          <template v-if="namespace.length <= shortNamespaceMax"
+            ><span class="wide">namespace </span><b>{{ namespace }}</b>
+            <span v-if="namespace === home" class="wide">&nbsp;(the pod’s)</span></template
+          >
+          <b v-else><FittedName :name="namespace" /></b>
+        </span>
         <button
           v-for="service in services"
           :key="service.name"
@@ -82,6 +89,8 @@ const hidden = computed(
   min-width: 0;
 }
 .heading {
+  text-align: left;
+  white-space: normal;
   min-height: 24px;
 }
 .groups {
