@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { X } from '@lucide/vue'
 import { computed } from 'vue'
+import FittedName from '../../../shared/design/FittedName.vue'
 import { useNavigation } from '../../../shared/stores/navigation.ts'
 import { field } from '../frame/field.ts'
 import { crossingText, stateTexts, type Crossing } from './crossing.ts'
@@ -10,6 +11,7 @@ const props = defineProps<{ crossing: Crossing }>()
 const navigation = useNavigation()
 const ends = computed(() => ({ outside: props.crossing.outside, inside: props.crossing.inside }))
 const tie = computed(() => props.crossing.source && field(props.crossing.source.path, props.crossing.source.object))
+const roomBeside = (words = ''): string => `calc(100% - ${words.length}ch)`
 </script>
 
 <template>
@@ -28,7 +30,7 @@ const tie = computed(() => props.crossing.source && field(props.crossing.source.
         @click="reference && navigation.selectObject(reference)"
       >
         <span :class="{ second: name }">{{ words }}</span>
-        {{ ' ' }}<b v-if="name" class="fact">{{ name }}</b>
+        {{ ' ' }}<b v-if="name" class="fact"><FittedName :name="name" :style="{ maxWidth: roomBeside(words) }" /></b>
       </component>
       <span v-if="note" class="note clip">{{ note }}</span>
     </div>

@@ -255,7 +255,7 @@ function open({ object }: NamespaceDefault): void {
     grid-template:
       auto minmax(0, 1fr) /
       [start] 0 [outside] minmax(0, 1.15fr) [arrow] 21px [edge] 21px [inside] minmax(0, 1.25fr) [own] minmax(0, 1.4fr)
-      [end] minmax(0, 0.66fr);
+      [end] minmax(10em, 0.66fr);
     min-height: 270px;
   }
   .boundary {

@@ -115,11 +115,16 @@ const rest = computed(() => listed.value.length - props.rows.filter(({ state }) 
   flex: none;
 }
 .row {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr) auto;
+  display: flex;
+  flex-wrap: wrap;
   align-items: center;
-  justify-items: start;
+  justify-content: space-between;
   gap: 1px 6px;
+}
+/* The address takes a line of its own before the pod's name is cut too far. */
+.row > .pod-chip {
+  flex: 1 1 10em;
+  max-width: max-content;
 }
 .endpoints .row.tile {
   padding: 2px 6px;
@@ -135,8 +140,9 @@ const rest = computed(() => listed.value.length - props.rows.filter(({ state }) 
   color: var(--text-second);
   overflow-wrap: anywhere;
   display: flex;
+  flex: 1 1 100%;
   flex-wrap: wrap;
-  grid-column: 1 / -1;
+  min-width: 0;
   justify-content: space-between;
   gap: 0 6px;
   width: 100%;
