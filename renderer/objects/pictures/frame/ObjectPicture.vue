@@ -89,7 +89,14 @@ watchPostEffect((onCleanup) => {
 </script>
 
 <template>
-  <figure ref="figure" class="picture object-picture full" :aria-label="label" :aria-busy="loading" tabindex="-1">
+  <figure
+    ref="figure"
+    class="picture object-picture full"
+    :class="{ roomy: size.width >= widthForYaml * 1.25 }"
+    :aria-label="label"
+    :aria-busy="loading"
+    tabindex="-1"
+  >
     <div v-if="!diagnosis.visible && !diagnosis.awaitsPrediction" class="hidden"><DiagnosisGate /></div>
     <template v-else>
       <figcaption data-part="caption">
@@ -205,8 +212,9 @@ figcaption :deep(.button) {
   background: var(--depth-chosen);
   pointer-events: none;
 }
+/* A wide window may have given its width to the terminal, and larger text would then cut the names. */
 @media (min-width: 1700px) and (min-height: 900px) {
-  :is(.stage, figcaption) {
+  .roomy > :is(.stage, figcaption) {
     zoom: 1.25;
   }
 }

@@ -11,7 +11,6 @@ const props = defineProps<{ crossing: Crossing }>()
 const navigation = useNavigation()
 const ends = computed(() => ({ outside: props.crossing.outside, inside: props.crossing.inside }))
 const tie = computed(() => props.crossing.source && field(props.crossing.source.path, props.crossing.source.object))
-const roomBeside = (words = ''): string => `calc(100% - ${words.length}ch)`
 </script>
 
 <template>
@@ -27,10 +26,11 @@ const roomBeside = (words = ''): string => `calc(100% - ${words.length}ch)`
         :is="reference ? 'button' : 'span'"
         v-if="words || name"
         class="clip"
+        :class="{ named: name }"
         @click="reference && navigation.selectObject(reference)"
       >
         <span :class="{ second: name }">{{ words }}</span>
-        {{ ' ' }}<b v-if="name" class="fact"><FittedName :name="name" :style="{ maxWidth: roomBeside(words) }" /></b>
+        {{ ' ' }}<b v-if="name" class="fact"><FittedName :name="name" /></b>
       </component>
       <span v-if="note" class="note clip">{{ note }}</span>
     </div>
@@ -65,6 +65,15 @@ const roomBeside = (words = ''): string => `calc(100% - ${words.length}ch)`
 .outside {
   grid-area: 1 / 1;
   text-align: right;
+}
+.named,
+.named b {
+  display: flex;
+  gap: 0.3em;
+  min-width: 0;
+}
+.outside .named {
+  justify-content: end;
 }
 button {
   text-align: inherit;
