@@ -6,7 +6,7 @@ import { matching } from './slow-tests.mjs'
 import { importersIn } from './touched-tests.mjs'
 
 /** The sum of the durations that fits in CI beside the other tests. Four files run at a time. */
-export const budgetSeconds = 3_100
+export const budgetSeconds = 3_750
 
 /** How many of the tests that resemble a changed source run beside its rows, and how many if time is left. */
 const similarCounts = { likely: 6, possible: 20 }
