@@ -37,7 +37,7 @@ const imageColumns: readonly DataColumn<Row>[] = [
   { title: 'Image', text: nameOf, grows: true },
   {
     title: 'Last pulled',
-    hint: 'An image without a time came with the node, or was imported',
+    hint: 'Only pulls since the lab last started have a time',
     text: ({ pulledAt }) => (pulledAt === undefined ? '–' : clockText(pulledAt)),
     sort: ({ pulledAt }) => pulledAt ?? 0,
   },

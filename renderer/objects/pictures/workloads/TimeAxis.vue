@@ -58,9 +58,9 @@ span {
 @container axis (width < 240px) {
   .tick ~ /* A tick reaches to the next one, or to "now", and keeps its time only if that fits. */
 .tick {
-  right: max(100% - var(--next), 4ch);
-  height: 1lh;
-  container: tick / inline-size;
+    right: max(100% - var(--next), 4ch);
+    height: 1lh;
+    container: tick / inline-size;
     display: none;
   }
 }
