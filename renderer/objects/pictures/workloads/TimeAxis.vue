@@ -55,12 +55,8 @@ span {
   background: var(--depth-1);
   transform: translateX(-50%) skewX(-25deg);
 }
-@container axis (width < 240px) {
-  .tick ~ /* A tick reaches to the next one, or to "now", and keeps its time only if that fits. */
-.tick {
-    right: max(100% - var(--next), 4ch);
-    height: 1lh;
-    container: tick / inline-size;
+@container tick (width < 7.5ch) {
+  time {
     display: none;
   }
 }
