@@ -79,6 +79,9 @@ describe.skipIf(!chromiumPath)('what a window loads and receives', () => {
     await expect.poll(() => page.locator('.clock .digits').innerText(), soon).toMatch(/^\d\d:\d\d$/)
     const text = (): Promise<string> => page.locator('main').innerText()
     await expect.poll(text, soon).toMatch(/all \d+ idle/)
+    // Problems lists its kinds once, in the background, and these last. A busy computer gets there late.
+    const hasListed = (): boolean => events.some((event) => event.text.includes('ClusterRoleList'))
+    await expect.poll(hasListed, soon).toBe(true)
     const [before, idle] = [await text(), await eventsWhileIdle(10_000)]
     expect(await text()).toBe(before)
     // The API server sends each watch a bookmark once a minute.
