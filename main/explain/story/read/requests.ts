@@ -37,7 +37,7 @@ export function readRequests(records: readonly StoredRecord[]): Observation[] {
   const hasWrites = main.some(({ request }) => request.writes.length > 0)
   const deferred = new Set(all.filter((each) => codeOf(each) === 429).map(({ request }) => request.span.name))
   const isRetry = (each: UserRequest): boolean => deferred.has(each.request.span.name) && codeOf(each) < 400
-  // A retry that has no answer yet is most likely refused again.
+  // A retry is told once its answer is known.
   const isTold = (each: UserRequest): boolean => !(hasWrites && isIdle(each)) && !(isRetry(each) && codeOf(each) === 0)
   return [...main.filter(isTold), ...told].flatMap((sent) => readRequest(sent, isRetry(sent)))
 }
