@@ -111,4 +111,19 @@ describe.skipIf(!chromiumPath)('what a window loads and receives', () => {
     expect(indexOf('"isIdle":false')).toBeGreaterThanOrEqual(0)
     expect(indexOf('"isIdle":false')).toBeLessThan(indexOf('greeting'))
   })
+
+  async function framesIn(ms: number): Promise<number> {
+    await browser.startTracing(page, { categories: ['disabled-by-default-devtools.timeline'] })
+    await page.waitForTimeout(ms)
+    const { traceEvents } = JSON.parse(String(await browser.stopTracing())) as { traceEvents: { name: string }[] }
+    return traceEvents.filter(({ name }) => name === 'Commit').length
+  }
+
+  test('a paused dashboard draws no frames while the terminal has the focus', async () => {
+    await page.getByRole('button', { name: /^Pause/ }).click()
+    await page.locator('.xterm').click()
+    const [typed] = await Promise.all([framesIn(2_000), page.keyboard.type('# a comment', { delay: 100 })])
+    expect(typed).toBeGreaterThan(0)
+    await expect.poll(() => framesIn(3_000), soon).toBe(0)
+  })
 })
