@@ -251,6 +251,9 @@ is open. Some details, such as a controller's queue, are shown only for the pres
 The counts of **Now** are kept for ${time(tallies.retentionMs)}. For each kind of work, a component or node keeps up to ${count(tallies.seriesMax)} counts
 with names, such as a pod's or a client's. Further work is still counted, but without its names.
 
+With **all nodes** chosen, a tab of the kubelet, the runtime or kube-proxy lists the first ${count(unexported.tabNodes)} nodes, and says so. To see
+another node, choose it by name.
+
 A dashboard's arrows step through the first ${count(work.stepsMax)} items of a component's work. Its menu lists the first ${count(work.itemsMax)} items of each sort,
 and counts the rest.
 

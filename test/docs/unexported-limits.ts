@@ -22,6 +22,7 @@ export const unexported = {
   lineStories: numberIn('renderer/shared/stores/line.ts', 'storiesMax = #\n'),
   logTail: numberIn('renderer/objects/inspector/logs/use-logs.ts', 'tailLines = #\n'),
   logStreams: numberIn('renderer/objects/inspector/logs/LogView.vue', 'streamsMax = #\n'),
+  tabNodes: numberIn('renderer/dashboards/node/use-node-topics.ts', 'nodesMax = #\n'),
   lanes: numberIn('renderer/dashboards/picture/LanePicture.vue', 'pageSize = #\n'),
   deviceRequests: numberIn('renderer/dashboards/devices/DeviceLanes.vue', 'requestsMax = #\n'),
   devicePods: numberIn('renderer/dashboards/devices/RequestCells.vue', 'podsMax = #\n'),
