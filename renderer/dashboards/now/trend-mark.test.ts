@@ -25,6 +25,15 @@ test('a mark counts every scaling of its workload in the span', () => {
   expect(trendMark(stories, 0, Infinity, 75_000)).toBeUndefined()
 })
 
+test('scalings are repeats by their type and workload, whatever their titles say', () => {
+  const stories = [
+    story('a', happening('web scaled to 1,000 replicas', 20_000)),
+    story('b', happening('web scaled to 3', 50_000, { workload: 'Deployment/test/web' })),
+    story('c', happening('web scaled down', 100_000)),
+  ]
+  expect(trendMark(stories, 0, Infinity, 105_000)).toMatchObject({ text: 'web scaled, 2 times', otherTimes: [20_000] })
+})
+
 test('repeats that began before the span get no number', () => {
   const stories = [story('a', happening('web crashed', 100_000, { type: 'crashed', firstAt: 10_000, count: 5 }))]
   expect(trendMark(stories, 0, Infinity, 105_000)?.text).toBe('web crashed, 5 times')

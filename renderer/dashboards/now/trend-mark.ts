@@ -1,3 +1,4 @@
+import { nameOfKey } from '../../../main/api/machinery/component-record.ts'
 import { counted } from '../../../main/text/number.ts'
 import type { CommandSummary } from '../../../preload/contract/history.ts'
 import { trendStepMs } from '../../../preload/contract/tally.ts'
@@ -19,7 +20,8 @@ const occurrencesIn = ({ id, origin, title, startedAt, happenings = [] }: Told) 
   const isUsers = origin !== 'cluster'
   const own = { id, title, isUsers, deed: title, workload: '', time: startedAt, firstAt: startedAt, count: 1 }
   const others = happenings.map((each) => {
-    const deed = each.type === 'scaled' ? each.title.replace(/ to \d+$/, '') : each.title
+    // Scalings to different sizes are repeats of one deed.
+    const deed = each.type === 'scaled' ? `${nameOfKey(each.workload)} scaled` : each.title
     return { ...each, id, isUsers: false, deed }
   })
   // A story that the cluster began is the same event as its first happening.
