@@ -10,6 +10,7 @@ import { clockText, durationText } from '../../../main/text/time.ts'
 import type { InstanceChoice } from '../frame/use-instance.ts'
 import { noteText, perNodeText, withNodeColumn, type OnNode } from '../node/node-tables.ts'
 import { useNodeTopics } from '../node/use-node-topics.ts'
+import { withRepeats, type Repeated } from '../now/repeats.ts'
 import { containerMark } from './runtime-story.ts'
 
 /** The table of the runtime's containers, or of the calls that it received. */
@@ -67,13 +68,10 @@ const containerColumns: readonly DataColumn<ContainerRow>[] = [
     align: 'right',
   },
 ]
-interface CallRow extends OnNode<CallRecord> {
-  readonly key: string
-  readonly count: number
-}
+type CallRow = Repeated<OnNode<CallRecord>>
 const callColumns: readonly DataColumn<CallRow>[] = [
   { title: 'Time', hint: 'Of the last one', text: (row) => clockText(row.time, 3), tone: () => 'quiet' },
-  { title: 'Count', text: (row) => countText(row.count), sort: (row) => row.count, align: 'right' },
+  { title: 'Count', text: (row) => countText(row.times), sort: (row) => row.times, align: 'right' },
   { title: 'Call', text: (row) => row.method, tone: (row) => (row.error ? 'failed' : undefined) },
   {
     title: 'Target',
@@ -85,14 +83,9 @@ const callColumns: readonly DataColumn<CallRow>[] = [
 ]
 /** Newest first. Probes and retries repeat a call, which is then one row. */
 const calls = computed(() => {
-  const byKey = new Map<string, CallRow>()
   const all = topics.views.flatMap(({ node, value }) => value.calls.map((call) => ({ ...call, node })))
-  for (const call of all.reverse().sort((a, b) => b.time - a.time)) {
-    const key = [call.node, call.method, call.pod, call.about, call.client, call.error].join('\n')
-    const newer = byKey.get(key)
-    byKey.set(key, { ...(newer ?? call), key, count: (newer?.count ?? 0) + 1 })
-  }
-  return [...byKey.values()]
+  all.reverse().sort((a, b) => b.time - a.time)
+  return withRepeats(all, ({ node, method, pod, about, client, error }) => [node, method, pod, about, client, error])
 })
 
 function openPod(row: ContainerRow): void {
@@ -117,7 +110,7 @@ function openPod(row: ContainerRow): void {
         label="CRI calls"
         :columns="withNodeColumn(callColumns, instance.isAll)"
         :rows="calls"
-        :row-key="(row) => row.key"
+        :row-key="(row) => row.likeness"
       />
     </Panel>
   </template>
