@@ -25,18 +25,31 @@ export function pathPlaces(wires: readonly Wire[], layout: MapLayout): PathPlace
     const own = wires.filter(({ path }) => path === wireOf(id))
     const usual = own[Math.round((nodeShare[id] ?? 0) * (own.length - 1))]
     if (!usual) return []
-    const routeOf = ({ route }: Wire): Route => (outward.has(id) ? reversed(route) : route)
-    const isFree = (point: Point): boolean => isClear(point, layout, taken)
-    function freePlace(wire: Wire): Point | undefined {
-      const wanted = placeOn(wire, id, own.length)
-      return isFree(wanted) ? wanted : placesNear(wanted, routeOf(wire)).find(isFree)
-    }
     // Another node's wire may have the room that the usual one lacks.
-    const wire = [usual, ...own].find(freePlace) ?? usual
-    const place = freePlace(wire) ?? placeOn(wire, id, own.length)
+    const { route, place } = freePlace(new Set([usual, ...own]), id, (point) => isClear(point, layout, taken)) ?? {
+      route: routeOf(usual, id),
+      place: placeOn(usual, id, own.length),
+    }
     taken.push(place)
-    return { id, number: numberOf(id), route: routeOf(wire), ...place }
+    return { id, number: numberOf(id), route, ...place }
   })
+}
+
+const routeOf = ({ route }: Wire, id: PathId): Route => (outward.has(id) ? reversed(route) : route)
+
+/** Finds the first of a path's wires that has a free place, with that place. */
+function freePlace(
+  wires: ReadonlySet<Wire>,
+  id: PathId,
+  isFree: (point: Point) => boolean,
+): { route: Route; place: Point } | undefined {
+  for (const wire of wires) {
+    const route = routeOf(wire, id)
+    const wanted = placeOn(wire, id, wires.size)
+    const place = isFree(wanted) ? wanted : placesNear(wanted, route).find(isFree)
+    if (place) return { route, place }
+  }
+  return undefined
 }
 
 function placeOn({ route }: Wire, id: PathId, wireCount: number): Point {
