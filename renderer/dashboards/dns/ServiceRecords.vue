@@ -40,9 +40,6 @@ const groups = computed(() => {
 const hidden = computed(
   () => (props.server?.serviceCount ?? 0) - groups.value.flatMap(([, services]) => services).length,
 )
-
-/** A longer name needs the whole line. */
-const shortNamespaceMax = 12
 </script>
 
 <template>
@@ -53,12 +50,10 @@ const shortNamespaceMax = 12
     <DependencyFault component="api-server" />
     <div ref="list" class="groups">
       <div v-for="[namespace, services] in groups" :key="namespace" class="namespace">
-        <span class="second clip">
-          <template v-if="namespace.length <= shortNamespaceMax"
-            ><span class="wide">namespace </span><b>{{ namespace }}</b>
-            <span v-if="namespace === home" class="wide">&nbsp;(the pod’s)</span></template
-          >
-          <b v-else><FittedName :name="namespace" /></b>
+        <span class="second details-line">
+          <b><FittedName :name="namespace" /></b>
+          <span>&nbsp;namespace</span>
+          <span v-if="namespace === home">&nbsp;(the pod’s)</span>
         </span>
         <button
           v-for="service in services"
@@ -93,6 +88,9 @@ const shortNamespaceMax = 12
   white-space: normal;
   min-height: 24px;
 }
+.heading small {
+  white-space: nowrap;
+}
 .groups {
   display: grid;
   flex: 1 1 0;
@@ -121,11 +119,7 @@ const shortNamespaceMax = 12
   flex: 1;
 }
 b {
+  max-width: 100%;
   font-weight: 600;
-}
-@container picture (max-width: 960px) {
-  .wide {
-    display: none;
-  }
 }
 </style>
