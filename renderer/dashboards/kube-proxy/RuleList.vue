@@ -98,6 +98,11 @@ function choose(rule: ServiceRule): void {
 .roomy .tile {
   min-height: 36px;
 }
+/* The address is what a rule matches, so it takes a second line where there is room for one. */
+.roomy .tile .one-line {
+  height: auto;
+  max-height: 2lh;
+}
 /* It takes no room, so that a single rule is level with the client and the pick. */
 .roomy > :deep(.more) {
   height: 0;
