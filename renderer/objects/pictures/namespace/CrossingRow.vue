@@ -29,7 +29,7 @@ const tie = computed(() => props.crossing.source && field(props.crossing.source.
         :class="{ named: name }"
         @click="reference && navigation.selectObject(reference)"
       >
-        <span :class="{ second: name }">{{ words }}</span>
+        <span v-if="words" :class="{ second: name }">{{ words }}</span>
         {{ ' ' }}<b v-if="name" class="fact"><FittedName :name="name" /></b>
       </component>
       <span v-if="note" class="note clip">{{ note }}</span>

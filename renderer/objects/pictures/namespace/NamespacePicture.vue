@@ -18,7 +18,7 @@ const { model, loading, gaps } = useNamespace(() => props.object)
 const frame = useTemplateRef('frame')
 const size = useSize(computed(() => (frame.value?.$el as HTMLElement | undefined) ?? null))
 /** In pixels. */
-const tallFrom = 540
+const [tallFrom, spacedFrom] = [540, 620]
 /** How many of each part are drawn. It depends on the height, so the class `stretches` keeps that from the terminal. */
 const most = computed(() => {
   return size.height < tallFrom
@@ -75,7 +75,10 @@ function open({ object }: NamespaceDefault): void {
     <template v-if="object.metadata.deletionTimestamp" #tools>
       <button class="button" @click="navigation.ask('finalizers')">What remains?</button>
     </template>
-    <div class="namespace-picture" :class="{ terminating: object.metadata.deletionTimestamp }">
+    <div
+      class="namespace-picture"
+      :class="{ terminating: object.metadata.deletionTimestamp, spaced: size.height >= spacedFrom }"
+    >
       <div class="boundary" />
       <p class="outside-title heading">Outside<small>other namespaces and users</small></p>
       <p class="title clip" v-bind="field(['metadata', 'name'])">
@@ -257,6 +260,11 @@ function open({ object }: NamespaceDefault): void {
       [start] 0 [outside] minmax(0, 1.15fr) [arrow] 21px [edge] 21px [inside] minmax(0, 1.25fr) [own] minmax(0, 1.4fr)
       [end] minmax(10em, 0.66fr);
     min-height: 270px;
+  }
+  /* A row has two lines, and without a gap its note could belong to the next row. */
+  .spaced {
+    --crossing-gap: 8px;
+    --group-padding: 6px;
   }
   .boundary {
     grid-row: 1 / -1;
