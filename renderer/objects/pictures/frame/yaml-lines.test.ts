@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { parseYaml } from '../../../../main/api/machinery/codec/yaml.ts'
 import { objectOf } from '../../../testing/object-reader.ts'
+import { lastApplied } from '../../editor/manifest.ts'
 import { isWithin } from './field.ts'
 import { yamlLines } from './yaml-lines.ts'
 
@@ -14,6 +15,13 @@ it('prints YAML that parses back, and gives each line its field', () => {
   expect(within('spec.ports[0]')).toBe('  - port: 80\n    targetPort: http')
   expect(within('spec.selector["a.b/c"]')).toBe('    a.b/c: "true"')
   expect(within('spec.port')).toBe('')
+})
+
+it('leaves out the annotations if it shows none of them', () => {
+  const shown = (annotations: Record<string, string>) =>
+    yamlLines(objectOf('Service', 'web', {}, { annotations })).filter(({ path }) => path.includes('annotations'))
+  expect(shown({ [lastApplied]: '{}' })).toEqual([])
+  expect(textOf(shown({ [lastApplied]: '{}', team: 'shop' }))).toBe('  annotations:\n    team: shop')
 })
 
 it("hides a Secret's values, also in its annotations", () => {

@@ -20,7 +20,10 @@ const bookkeeping = new Set([
 /** An object's YAML with each line's field. Long values are cut, and a Secret's are hidden. */
 export function yamlLines(object: ApiObject): YamlLine[] {
   const lines: YamlLine[] = []
-  const fields = yamlFields(object, valueLengthMax, (steps) => bookkeeping.has(pathText(steps)))
+  const hasAnnotations = Object.keys(object.metadata.annotations ?? {}).some((key) => key !== lastApplied)
+  const isLeftOut = (path: string): boolean =>
+    bookkeeping.has(path) || (path === 'metadata.annotations' && !hasAnnotations)
+  const fields = yamlFields(object, valueLengthMax, (steps) => isLeftOut(pathText(steps)))
   for (const { steps, value, start, isLeaf, isItem } of fields) {
     if (lines.length >= yamlLinesMax) break
     const path = pathText(steps)
