@@ -47,7 +47,9 @@ button {
   text-decoration: underline;
   text-underline-offset: 3px;
 }
+/* Bolder text would widen the column, and move everything below it. */
 [aria-current='true'] {
-  font-weight: 600;
+  color: var(--text);
+  text-decoration: none;
 }
 </style>
