@@ -22,11 +22,14 @@ export class CodeCache {
   /** `scope` separates uses that run different functions of one source. */
   constructor(folder: string, scope: string) {
     this.#folder = folder
-    const { arch, execArgv, env, version, versions } = process
-    this.#seed = crc32([scope, version, versions.v8, arch, execArgv, env.NODE_OPTIONS, env.ELECTRON_RUN_AS_NODE].join())
+    const { arch, env, version, versions } = process
+    this.#seed = crc32([scope, version, versions.v8, arch, env.ELECTRON_RUN_AS_NODE].join())
   }
 
-  /** V8 compares only the source's length, so the key covers its content. It also covers V8's current flags. */
+  /**
+   * V8 compares only the source's length, so the key covers its content. It also covers V8's current flags, but not
+   * Node's other options: they leave bytecode as it is, and can differ at each launch.
+   */
   keyOf(name: string, source: Uint8Array): string {
     return `${name}.${crc32(source, crc32(String(cachedDataVersionTag()), this.#seed)).toString(16)}.v8cache`
   }

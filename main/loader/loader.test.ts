@@ -42,6 +42,13 @@ test('changed source of the same length is compiled again', async () => {
   expect(readdirSync(cache)).toHaveLength(2)
 })
 
+test('a launch with other options for Node uses the same entry', async () => {
+  await launch('a')
+  vi.stubEnv('NODE_OPTIONS', '--require /tmp/4711/preload.cjs')
+  await launch('a')
+  expect(readdirSync(cache)).toHaveLength(1)
+})
+
 test('a thread that starts after V8’s flags have changed has an entry of its own', async () => {
   await launch('a')
   const [file, bytes] = [entryFile(), readFileSync(entryFile())]
