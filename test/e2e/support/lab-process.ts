@@ -17,6 +17,9 @@ export const bundle = join(root, 'out', 'main', 'orrery.js')
 /** For a process with a HOME of its own, which would otherwise compile the whole bundle and save the result. */
 export const sharedCodeCache = { ORRERY_CACHE: cacheFolder(process.env, process.platform) ?? 'off' }
 
+/** With NODE_EXTRA_CA_CERTS, Node parses every root certificate as it starts, which doubles a short command's cost. */
+const quickStart = { ...sharedCodeCache, NODE_EXTRA_CA_CERTS: '' }
+
 /** The line that `orrery serve` prints when every node is Ready. */
 export interface ReadyLine {
   readonly ready: boolean
@@ -41,7 +44,8 @@ export async function startLab(
   options: { readonly home?: string; readonly env?: Readonly<Record<string, string>> } = {},
 ): Promise<LabProcess> {
   const home = options.home ?? mkdtempSync(join(tmpdir(), 'orrery-e2e-'))
-  const child = spawnStoppable([bundle, 'serve', ...args], { ...process.env, ...options.env, ORRERY_HOME: home })
+  const env = { ...process.env, ...quickStart, ...options.env, ORRERY_HOME: home }
+  const child = spawnStoppable([bundle, 'serve', ...args], env)
   let errors = ''
   child.stderr.on('data', (chunk: Buffer) => (errors += chunk.toString()))
   const facts = await new Promise<ReadyLine>((resolve, reject) => {
@@ -80,7 +84,7 @@ export function orrery(
   args: readonly string[],
   environment: Readonly<Record<string, string>> = {},
 ): Promise<CommandOutcome> {
-  return run(process.execPath, [bundle, ...args], environment)
+  return run(process.execPath, [bundle, ...args], { ...quickStart, ...environment })
 }
 
 export function run(
