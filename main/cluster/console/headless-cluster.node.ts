@@ -39,7 +39,13 @@ export interface RestartableCluster {
  *  commands: the clock does not stop for anything else. The observer, the history and the timeline run only for `observe`. */
 export async function withHeadlessCluster<T>(
   spec: ClusterSpec,
-  work: (run: RunCommand, score: ScoreTraffic, notes: NoteLog, capture: () => LabCapture) => Promise<T>,
+  work: (
+    run: RunCommand,
+    score: ScoreTraffic,
+    notes: NoteLog,
+    capture: () => LabCapture,
+    cluster: Cluster,
+  ) => Promise<T>,
   download?: Downloader,
   observe?: Observe,
 ): Promise<T> {
@@ -48,7 +54,7 @@ export async function withHeadlessCluster<T>(
     await cluster.kernel.settle(cluster.ready)
     const score: ScoreTraffic = (command) => cluster.load.score(command)
     return await cluster.kernel.settle(
-      work(run, score, cluster.kernel.notes, () => captureLab(cluster)),
+      work(run, score, cluster.kernel.notes, () => captureLab(cluster), cluster),
       limitMs,
     )
   } finally {

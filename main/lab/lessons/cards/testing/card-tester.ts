@@ -106,14 +106,9 @@ export class CardTester {
 }
 
 export function withCardTester<T>(work: (tester: CardTester) => Promise<T>): Promise<T> {
-  let booted: Cluster
-  const test = async (run: RunCommand): Promise<T> => {
-    const tester = new CardTester(booted, run)
+  return withHeadlessCluster(cardsSpec(), async (run, _score, _notes, _capture, cluster) => {
+    const tester = new CardTester(cluster, run)
     await tester.cards.install()
     return work(tester)
-  }
-  return withHeadlessCluster(cardsSpec(), test, undefined, (cluster) => {
-    booted = cluster
-    cluster.observer.close()
   })
 }
