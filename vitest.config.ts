@@ -2,6 +2,7 @@ import { availableParallelism } from 'node:os'
 import vue from '@vitejs/plugin-vue'
 import picomatch from 'picomatch'
 import { defineConfig } from 'vitest/config'
+import { clusterFlags } from './test/runner/cluster-flags.mjs'
 import { LongestFirst } from './test/runner/longest-first.ts'
 import { readPlan } from './test/runner/plan.mjs'
 import { mocksModules, testFiles } from './test/runner/test-files.mjs'
@@ -74,8 +75,8 @@ export default defineConfig({
           pool: 'vmForks',
         },
       },
-      { test: { ...clusterSuite('simulation', '{simulation,conformance}'), isolate: false } },
-      { test: { ...clusterSuite('lessons'), isolate: false } },
+      { test: { ...clusterSuite('simulation', '{simulation,conformance}'), execArgv: clusterFlags, isolate: false } },
+      { test: { ...clusterSuite('lessons'), execArgv: clusterFlags, isolate: false } },
       { test: { ...clusterSuite('parity'), isolate: false } },
       { test: { ...clusterSuite('e2e'), exclude: [...mocking, 'test/e2e/site/**'] } },
       { test: clusterSuite('site', 'e2e/site') },

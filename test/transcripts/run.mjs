@@ -4,6 +4,7 @@ import { spawnSync } from 'node:child_process'
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { clusterFlags } from '../runner/cluster-flags.mjs'
 
 const args = process.argv.slice(2)
 const cwd = fileURLToPath(new URL('../..', import.meta.url))
@@ -17,7 +18,7 @@ const node = (command, env = {}) =>
  * @type {(words: string[], env?: Record<string, string>) => number}
  */
 const play = (words, env = {}) =>
-  node(['test/bench/in-process.mjs', ...words, '--', '--max-semi-space-size=64'], {
+  node(['test/bench/in-process.mjs', ...words, '--', ...clusterFlags], {
     ENTRY: '../transcripts/support/main.ts',
     ...env,
   })
