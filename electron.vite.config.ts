@@ -40,6 +40,8 @@ export default defineConfig({
           format: 'cjs',
           entryFileNames: 'chunks/[name].cjs',
           chunkFileNames: 'chunks/[name]-[hash].cjs',
+          // `main/loader/plain-exports.ts` tells a constant from a variable by its keyword.
+          topLevelVar: false,
           // ASCII source needs no decoding and half the memory. Names and lines stay, for stack traces.
           comments: false,
           minify: { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } },

@@ -1,4 +1,5 @@
 import type { Plugin } from 'vite'
+import { withPlainExports } from './plain-exports.ts'
 
 const externals = '{ require, import: (id) => import(id) }'
 const esmHeader = `const require = process.getBuiltinModule('node:module').createRequire(import.meta.url)\n`
@@ -38,7 +39,7 @@ export function cachedChunks(): Plugin {
       for (const name of Object.keys(bundle)) checkCycles(name, [])
       for (const chunk of Object.values(bundle)) {
         if (chunk.type !== 'chunk' || chunk.fileName === 'chunks/loader.cjs') continue
-        let { code } = chunk
+        let code = withPlainExports(chunk.code)
         // A script restored from the cache cannot use import().
         const imported = chunk.moduleIds.flatMap((id) => this.getModuleInfo(id)?.dynamicallyImportedIds ?? [])
         for (const id of new Set(imported)) code = code.replaceAll(`import(${JSON.stringify(id)})`, '__$&')
