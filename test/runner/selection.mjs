@@ -5,11 +5,11 @@ import { similarTestsIn } from './similar-tests.mjs'
 import { matching } from './slow-tests.mjs'
 import { importersIn } from './touched-tests.mjs'
 
-/** The sum of the durations that fits in CI beside the other tests. Four files run at a time. */
-export const budgetSeconds = 3_750
+/** The sum of the durations that CI spends on the tests that a change touches. Four files run at a time. */
+export const budgetSeconds = 1_700
 
-/** How many of the tests that resemble a changed source run beside its rows, and how many if time is left. */
-const similarCounts = { likely: 6, possible: 20 }
+/** How many of the tests that resemble a changed source it touches. */
+const similarCount = 20
 
 /** The table's row for every change. */
 export const everyChange = '.'
@@ -51,17 +51,26 @@ function neighboursOf(file, tests) {
 }
 
 /**
- * Orders the tests so that any first part gives each list the same time.
+ * Orders tests by their chance of failing for each second that they take. Each list holds one chance, which its tests
+ * divide by their weights, so a test that is in several lists, or in a short one, goes early.
  *
- * @type {(lists: readonly string[][], secondsOf: (test: string) => number) => string[]}
+ * @type {(lists: readonly ReadonlyMap<string, number>[], secondsOf: (test: string) => number) => string[]}
  */
-function inTurns(lists, secondsOf) {
-  const ends = lists.flatMap((list) => {
-    let seconds = 0
-    return list.map((test) => ({ test, seconds: (seconds += secondsOf(test)) }))
-  })
-  return ends.sort((a, b) => a.seconds - b.seconds).map(({ test }) => test)
+function byChancePerSecond(lists, secondsOf) {
+  /** @type {Map<string, number>} */
+  const rates = new Map()
+  for (const weights of lists) {
+    const total = [...weights.values()].reduce((sum, weight) => sum + weight, 0)
+    for (const [test, weight] of weights) rates.set(test, (rates.get(test) ?? 0) + weight / total / secondsOf(test))
+  }
+  return [...rates.keys()].sort().sort((a, b) => rates.get(b) - rates.get(a))
 }
+
+/** @type {(tests: readonly string[]) => Map<string, number>} */
+const weighedEqually = (tests) => new Map(tests.map((test) => [test, 1]))
+
+/** @type {(tests: readonly string[]) => Map<string, number>} */
+const weighedByRank = (tests) => new Map(tests.slice(0, similarCount).map((test, index) => [test, 1 / (index + 1)]))
 
 /**
  * The tests that a change can break, in the order in which they get time.
@@ -72,8 +81,6 @@ function touchedBy(changed, { tests, table, sources }) {
   const paths = [...tests.keys()]
   /** @type {(test: string) => number} */
   const secondsOf = (test) => tests.get(test)
-  /** @type {(list: readonly string[]) => string[]} */
-  const shortestFirst = (list) => [...new Set(list)].sort().sort((a, b) => secondsOf(a) - secondsOf(b))
   const edited = paths.filter((test) => changed.some((file) => isWithin(file, test)))
   const rows = [...table]
     .filter(([folder]) => changed.some((file) => isWithin(file, folder)))
@@ -91,21 +98,14 @@ function touchedBy(changed, { tests, table, sources }) {
     .filter((file) => sources.has(file) && !isTestCode(file))
     .map((file) => similarTo(file, sources.get(file)))
   return new Set([
-    ...shortestFirst(edited),
-    ...inTurns(
-      [...[...rows, ...users].map(shortestFirst), ...similar.map((list) => list.slice(0, similarCounts.likely))],
-      secondsOf,
-    ),
-    ...inTurns(
-      similar.map((list) => list.slice(0, similarCounts.possible)),
-      secondsOf,
-    ),
+    ...byChancePerSecond([weighedEqually(edited)], secondsOf),
+    ...byChancePerSecond([...[...rows, ...users].map(weighedEqually), ...similar.map(weighedByRank)], secondsOf),
   ])
 }
 
 /**
- * The row for every change and the turn's share always run. The budget's rest goes to the tests that were changed
- * themselves, and then to the others that the change touches.
+ * The row for every change and the turn's share always run. The budget is the change's own, so that a long share takes
+ * nothing from it. It goes to the tests that were changed themselves, and then to the others that the change touches.
  *
  * @param {readonly string[] | undefined} changed Undefined if anything may have changed.
  * @param {number} turn
@@ -122,7 +122,7 @@ export function selectSlowTests(changed, turn, project, budget = budgetSeconds) 
     ...project.table.get(everyChange).flatMap((pattern) => matching(pattern, paths)),
     ...paths.filter((test) => shareOf(test) === turn % shareCount),
   ])
-  let left = budget - [...chosen].reduce((sum, test) => sum + secondsOf(test), 0)
+  let left = budget
   const leftOut = []
   for (const test of [...touched].filter((each) => !chosen.has(each))) {
     if (secondsOf(test) > left) leftOut.push(test)

@@ -43,18 +43,28 @@ test.each([
   expect(select([file])).toEqual({ chosen: [...tests, slow('e2e/always')], leftOut: [] })
 })
 
-test('what does not fit is named, and each row gets the same time', () => {
-  expect(select(['main/a/file.ts', 'main/b/file.ts'], 40)).toEqual({
-    chosen: ['a/short', 'a/middle', 'b/only', 'e2e/always'].map(slow),
+test('what does not fit is named, and the only test of a row goes before a shorter one of three', () => {
+  expect(select(['main/a/file.ts', 'main/b/file.ts'], 35)).toEqual({
+    chosen: ['a/short', 'b/only', 'a/middle', 'e2e/always'].map(slow),
     leftOut: [slow('a/long')],
   })
 })
 
 test('a changed test goes before shorter ones', () => {
-  expect(select(['main/b/file.ts', slow('a/long')], 35)).toEqual({
+  expect(select(['main/b/file.ts', slow('a/long')], 30)).toEqual({
     chosen: ['a/long', 'e2e/always'].map(slow),
     leftOut: [slow('b/only')],
   })
+})
+
+test('a test that two lists name goes before one as long that one names', () => {
+  const table = new Map([...project.table, ['main/c', ['a/middle', 'c/other']]])
+  const even = { ...project, table, tests: new Map([...project.tests.keys()].map((path) => [path, 1])) }
+  expect(selectSlowTests(['main/c/direct.ts'], emptyTurn, even, 1).leftOut).toEqual([slow('a/middle')])
+})
+
+test('no share takes time from a change', () => {
+  for (const turn of turns) expect(selectSlowTests(['main/b/file.ts'], turn, project, 4).leftOut).toEqual([])
 })
 
 test('time that is left goes to the files that resemble a source less', () => {

@@ -40,16 +40,17 @@ test('each row names a folder and tests that exist', () => {
   expect(folders).toContain(everyChange)
 })
 
-test('no share leaves a change less than a fifth of the time', () => {
+test('no share, with the row of every change, outgrows its part of the time', () => {
   const shares = Array.from(
     { length: shareCount },
     (_, turn) => selectSlowTests([], turn, { ...project, sources: new Map() }).chosen,
   )
-  expect(Math.max(...shares.map(secondsOf))).toBeLessThan(budgetSeconds * 0.8)
+  expect(Math.max(...shares.map(secondsOf))).toBeLessThan(3_000)
 })
 
 test('a change to everything is cut to the budget', () => {
   const { chosen, leftOut } = selectSlowTests(undefined, 0, project)
-  expect(secondsOf(chosen)).toBeLessThanOrEqual(budgetSeconds)
+  const always = selectSlowTests([], 0, project).chosen
+  expect(secondsOf(chosen) - secondsOf(always)).toBeLessThanOrEqual(budgetSeconds)
   expect([...chosen, ...leftOut].sort()).toEqual(paths.toSorted())
 })
