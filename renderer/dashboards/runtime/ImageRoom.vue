@@ -8,7 +8,7 @@ import { useNavigation } from '../../shared/stores/navigation.ts'
 import MeterBar from '../picture/MeterBar.vue'
 import ShortName from '../picture/ShortName.vue'
 import { fitting } from '../picture/use-size.ts'
-import { imageLabels } from './runtime-story.ts'
+import { imageLabels, imageName } from './runtime-story.ts'
 
 /** The room that images take: each one's on one node, or else each node's, beside its running containers. */
 const props = defineProps<{
@@ -21,7 +21,7 @@ const emit = defineEmits<{ image: [id: string | undefined] }>()
 const navigation = useNavigation()
 const lines = computed(() => {
   const { images, nodes } = props
-  const labels = imageLabels(images ?? [])
+  const labels = imageLabels(images?.map(imageName) ?? [])
   const all = images
     ? images.map(({ id, sizeBytes }, index) => ({
         name: labels[index]!,

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { CriImage } from '../../../preload/contract/topics/node.ts'
 import { bytesText, counted } from '../../../main/text/number.ts'
-import { shortImage } from './runtime-story.ts'
+import { imageName, shortImage } from './runtime-story.ts'
 
 /** An image as a pile of layers, with its base at the bottom. Layers that other images share are grey. */
 defineProps<{ image: CriImage }>()
@@ -19,7 +19,7 @@ const layersMax = 7
       />
     </svg>
     <span class="text">
-      <b class="clip">{{ shortImage(image.repoTags[0] ?? image.id.slice(0, 19)) }}</b>
+      <b class="clip">{{ shortImage(imageName(image)) }}</b>
       <span class="second"
         >{{ counted(image.layers.length, 'layer')
         }}<template v-if="image.layers.some(({ users }) => users > 1)"

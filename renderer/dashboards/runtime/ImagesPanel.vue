@@ -9,6 +9,7 @@ import { clockText } from '../../../main/text/time.ts'
 import type { InstanceChoice } from '../frame/use-instance.ts'
 import { noteText, withNodeColumn, type OnNode } from '../node/node-tables.ts'
 import { useNodeTopics } from '../node/use-node-topics.ts'
+import { imageName } from './runtime-story.ts'
 
 type Row = OnNode<CriImage>
 
@@ -24,7 +25,6 @@ const images = computed(() =>
 )
 const chosen = computed(() => images.value.find((image) => keyOf(image) === chosenKey.value))
 const layers = computed(() => chosen.value?.layers.map((layer, index) => ({ ...layer, index })) ?? [])
-const nameOf = (image: CriImage): string => image.repoTags[0] ?? image.id.slice(0, 19)
 
 const origins: Readonly<Record<CriImage['origin'], string>> = {
   catalogue: 'Catalogue',
@@ -34,7 +34,7 @@ const origins: Readonly<Record<CriImage['origin'], string>> = {
   placeholder: 'Placeholder',
 }
 const imageColumns: readonly DataColumn<Row>[] = [
-  { title: 'Image', text: nameOf, grows: true },
+  { title: 'Image', text: imageName, grows: true },
   {
     title: 'Last pulled',
     hint: 'Only pulls since the lab last started have a time',
@@ -57,7 +57,7 @@ const layerColumns: readonly DataColumn<CriLayer & { readonly index: number }>[]
 </script>
 
 <template>
-  <Panel v-if="chosen" title="Layers" :note="nameOf(chosen)" fill>
+  <Panel v-if="chosen" title="Layers" :note="imageName(chosen)" fill>
     <template #tools><button class="button" @click="chosenKey = undefined">All images</button></template>
     <DataTable label="Layers" :columns="layerColumns" :rows="layers" :row-key="({ index }) => String(index)" />
   </Panel>

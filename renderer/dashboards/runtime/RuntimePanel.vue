@@ -11,7 +11,7 @@ import type { InstanceChoice } from '../frame/use-instance.ts'
 import { noteText, perNodeText, withNodeColumn, type OnNode } from '../node/node-tables.ts'
 import { useNodeTopics } from '../node/use-node-topics.ts'
 import { withRepeats, type Repeated } from '../now/repeats.ts'
-import { containerMark } from './runtime-story.ts'
+import { containerMark, imageLabels } from './runtime-story.ts'
 
 /** The table of the runtime's containers, or of the calls that it received. */
 const props = defineProps<{ instance: InstanceChoice; table: 'containers' | 'calls' }>()
@@ -22,8 +22,8 @@ interface ContainerRow extends OnNode<CriContainer> {
   readonly pod: string
   readonly ip: string
 }
-const rows = computed<readonly ContainerRow[]>(() =>
-  topics.views.flatMap(({ node, value }) => {
+const rows = computed<readonly ContainerRow[]>(() => {
+  const all = topics.views.flatMap(({ node, value }) => {
     const sandboxes = new Map(value.sandboxes.map((sandbox) => [sandbox.id, sandbox]))
     return value.containers.map((container) => ({
       ...container,
@@ -31,8 +31,11 @@ const rows = computed<readonly ContainerRow[]>(() =>
       pod: sandboxes.get(container.sandboxId)?.pod ?? '',
       ip: sandboxes.get(container.sandboxId)?.ips.join(', ') ?? '',
     }))
-  }),
-)
+  })
+  // A narrow column would keep an image's registry, and cut its name. The tab Images has the whole name.
+  const labels = imageLabels(all.map(({ image }) => image))
+  return all.map((row, index) => ({ ...row, image: labels[index]! }))
+})
 const containersNote = computed(() => {
   const { sandboxes, identity } = topics.views[0]!.value
   if (!props.instance.isAll) return `${counted(sandboxes.length, 'sandbox', 'sandboxes')} · ${identity}`

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { eventually, show, withLab } from '../../testing/mount.ts'
+import { imageLabels } from './runtime-story.ts'
 import RuntimePanel from './RuntimePanel.vue'
 
 const nodes = ['worker-1', 'worker-2'].map((machine) => ({ machine, processId: `containerd@${machine}` }))
@@ -23,4 +24,9 @@ it('counts the repeats of a call in one row, apart from a failed one and from th
     ]),
   )
   panel.unmount()
+})
+
+it('drops an image’s registry, unless another image would then have its label', () => {
+  const names = ['registry.k8s.io/pause:3.10', 'registry.k8s.io/pause:3.10', 'a.example/web:1', 'b.example/web:1']
+  expect(imageLabels(names)).toEqual(['pause:3.10', 'pause:3.10', 'a.example/web:1', 'b.example/web:1'])
 })

@@ -18,11 +18,15 @@ import { briefError, podText, type Story } from '../node/story.ts'
 export const shortImage = (image: string): string => image.split('@')[0]!.split('/').at(-1)!
 
 /** Short names, except where two images would then have the same one. */
-export function imageLabels(images: readonly CriImage[]): string[] {
-  const names = images.map(({ repoTags, id }) => repoTags[0] ?? id.slice(0, 19))
-  const shorts = names.map(shortImage)
-  return shorts.map((short, index) => (shorts.indexOf(short) === shorts.lastIndexOf(short) ? short : names[index]!))
+export function imageLabels(names: readonly string[]): string[] {
+  const shorts = [...new Set(names)].map(shortImage)
+  return names.map((name) => {
+    const short = shortImage(name)
+    return shorts.indexOf(short) === shorts.lastIndexOf(short) ? short : name
+  })
 }
+
+export const imageName = ({ repoTags, id }: CriImage): string => repoTags[0] ?? id.slice(0, 19)
 
 const isTeardown = ({ method }: CallRecord): boolean => /^(Stop|Remove)/.test(method)
 
