@@ -18,7 +18,7 @@ import type { Wire } from '../picture/wire.ts'
 import ImageStack from './ImageStack.vue'
 import OtherSandboxes from './OtherSandboxes.vue'
 import RuntimeNow from './RuntimeNow.vue'
-import { callLabel, callsOf, callText, runtimeStory, sandboxText, shortImage } from './runtime-story.ts'
+import { callLabel, callsOf, callText, imageName, runtimeStory, sandboxText, shortImage } from './runtime-story.ts'
 import SandboxBox from './SandboxBox.vue'
 import { useSandbox } from './use-sandbox.ts'
 
@@ -196,7 +196,7 @@ const hiddenCalls = (height: number): string[] =>
             <MoreItems
               :count="images.length - imageRooms(height)"
               label="Other images"
-              :items="images.slice(imageRooms(height)).map(({ repoTags, id }) => repoTags[0] ?? id)"
+              :items="images.slice(imageRooms(height)).map(imageName)"
             />
             <span v-if="pull" class="tile pull" :class="pull.error ? 'broken' : 'missing'"
               >{{ pull.error ? 'Could not pull' : 'Pulling' }} {{ shortImage(pull.about) }}</span
